@@ -57,7 +57,7 @@ describe.skipIf(!version.installed)("quorum-lab diagnose (needs real etcd)", () 
       1,
       /^The database is older(?=.*\nEvidence\n).*\nData at risk: yes\n.*\nWhat not to do\n.*\nFix\n.*drill run power-loss/s,
     ],
-    ["good.log intact", 0, /^etcd began a new, empty cluster .* first start.* Nothing in the data directory/s],
+    ["good.log intact", 0, /^No cause found\. Nothing in the data directory.*etcd began a new cluster/s],
     ["bad.log --platform k3s --alternatives", 1, /\nPlatform: K3s\n.*k3s server --cluster-reset/s],
     ["bad.log --platform k4s", 2, /--platform must be one of kubeadm, /],
     ["bad.log intact", 1, /but intact does not/],

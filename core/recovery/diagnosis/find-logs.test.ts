@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -30,6 +30,28 @@ it("offers the logs of etcd's clients to the rules, and lists only logs with a k
   const path = directoryOf({ ...clients, "pods/shop_web_1/web/0.log": `${at(0)} stdout F GET /\n` });
   const { logs } = await diagnose([{ path, name: "." }]);
   expect(logs.map(({ file }) => file).sort()).toEqual(Object.keys(clients));
+});
+
+it("reads a component's log of one line in a directory and in an archive", async () => {
+  const files = {
+    "kube-system_kube-apiserver-cp1_aaaa/kube-apiserver/0.log": `${at(0)} stderr F Serving securely on [::]:6443\n`,
+    "kube-system_kube-apiserver-cp1_bbbb/kube-apiserver/0.log": `${at(300)} stderr F Error: unknown flag: --a\n`,
+  };
+  for (const path of [directoryOf(files), join(directoryOf({ "pods.tar": await tar(files) }), "pods.tar")])
+    expect((await diagnose([{ path }])).verdict).toMatch(/^The API server ended .*unknown flag: --a$/);
+});
+
+it("names every file that it did not use, up to a limit", async () => {
+  const others = Object.fromEntries(Array.from({ length: 12 }, (_, n) => [`web/${n}.log`, "GET /\n"]));
+  const path = directoryOf({ "etcd.log": CORRUPT, "empty.log": "", ...others });
+  symlinkSync(join(path, "web"), join(path, "linked"), "junction");
+  expect((await diagnose([{ path, name: "logs" }])).notes).toEqual([
+    expect.stringMatching(
+      /^logs has 12 files in which no line is a known message: (?:web\/\d+\.log, ){10}and 2 more\.$/,
+    ),
+    "logs/empty.log is empty.",
+    "logs/linked is a link to a directory. To read it, name it.",
+  ]);
 });
 
 const CORRUPT = `${failure(0, "walpb: crc mismatch")}\n`;

@@ -26,7 +26,7 @@ import {
 import { goError } from "../../base/platform/errno-text.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import type { BackupContainer } from "../../contract/backups/report.ts";
-import { isRecognized, type MemberLog } from "./logs/member-log.ts";
+import { isRelevant, type MemberLog } from "./logs/member-log.ts";
 import { readLog } from "./logs/read-log.ts";
 import { LineBudget, ShortLinesError } from "./logs/reading/line-budget.ts";
 import { encodingOf } from "./logs/reading/lines.ts";
@@ -115,9 +115,12 @@ export class LogSearch {
   private async directoryEntry(path: string, name: string): Promise<void> {
     if (this.belongsToMember(name)) return;
     const [real, stats] = [await realpath(path), await stat(path)];
-    if (!stats.isFile() || stats.size === 0 || this.visited.has(real)) return;
+    if (this.visited.has(real)) return;
     this.visited.add(real);
-    await this.file({ path, bytes: stats.size }, name);
+    if (stats.isDirectory()) this.skipped.push(`${name} is a link to a directory. To read it, name it.`);
+    else if (!stats.isFile()) this.skipped.push(`${name} is not a regular file.`);
+    else if (stats.size === 0) this.skipped.push(`${name} is empty.`);
+    else await this.file({ path, bytes: stats.size }, name);
   }
 
   /** Also true for etcd's temporary files, whose stored values must not be read as lines of a log. */
@@ -156,7 +159,7 @@ export class LogSearch {
     const { logs, notes } = await readLog(name, chunks, encoding, { ...options, temporary, budget });
     this.logs.push(...logs);
     this.notes.push(...notes);
-    if ((this.recognized += logs.filter(isRecognized).length) > LOGS_MAX)
+    if ((this.recognized += logs.filter(isRelevant).length) > LOGS_MAX)
       throw new BackupError("too-large", `it has more than ${LOGS_MAX} logs. Name those of etcd.`);
   }
 

@@ -5,9 +5,10 @@ import { BackupError, type InputOptions, type MemberFiles, readPipe, withTempora
 import { openDataDirectories } from "../data-directory/index.ts";
 import { plural } from "../../base/text/numbers.ts";
 import { LogSearch } from "./find-logs.ts";
-import { isRecognized, type MemberLog } from "./logs/member-log.ts";
+import { isRecognized, isRelevant, type MemberLog } from "./logs/member-log.ts";
 
 const SKIPPED_MAX = 5;
+const UNKNOWN_MAX = 10;
 
 /** A file, a directory, a pipe or "-"; or a pasted log. Reports show `name`, which is the path by default. */
 export type DiagnosisInput =
@@ -20,6 +21,19 @@ interface Bundle {
   readonly members: readonly MemberFiles[];
   /** the members in an archive that is cut off or corrupt */
   readonly incomplete: readonly MemberFiles[];
+}
+
+function withoutKnownMessages(logs: readonly MemberLog[], name: string): string[] {
+  const known = new Set(logs.filter(isRecognized).map(({ file }) => file));
+  const files = [...new Set(logs.map(({ file }) => file)).difference(known)];
+  if (files.length === 0) return [];
+  const shown = files
+    .slice(0, UNKNOWN_MAX)
+    .map((file) => (file.startsWith(`${name}/`) ? file.slice(name.length + 1) : file));
+  const more = files.length > UNKNOWN_MAX ? `, and ${files.length - UNKNOWN_MAX} more` : "";
+  return [
+    `${name} has ${plural(files.length, "file")} in which no line is a known message: ${shown.join(", ")}${more}.`,
+  ];
 }
 
 export class Inputs {
@@ -51,11 +65,12 @@ export class Inputs {
     this.members.push(...members);
     this.bundles.push({ logs: search.logs, members, incomplete });
     // Among many files, most are not etcd's.
-    this.logs.push(...search.logs.filter((log) => !search.isCollection || isRecognized(log)));
+    this.logs.push(...search.logs.filter((log) => !search.isCollection || isRelevant(log)));
     if (search.isCollection && this.logs.length + this.members.length === before)
       this.notes.push(
         `${name} has no log of etcd, and no file of a data directory. If it should be a data directory, check that its volume is mounted, and diagnose the member's log.`,
       );
+    if (search.isCollection) this.notes.push(...withoutKnownMessages(search.logs, name));
     const more = search.skipped.length - SKIPPED_MAX;
     this.notes.push(...search.notes, ...search.skipped.slice(0, SKIPPED_MAX));
     if (more > 0) this.notes.push(`${name} has ${plural(more, "more file")} that could not be read as a log.`);

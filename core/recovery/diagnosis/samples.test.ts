@@ -74,7 +74,7 @@ describe.each(INPUTS)("%s", (_, text) => {
       const report = await diagnose([{ name: "log", text }], { platform });
       expect(report.causes.length > 0 || report.next !== undefined).toBe(true);
       expect(lackedCommands(stepsOf(report), report.platform?.id), platform).toEqual([]);
-      if (report.next?.text.startsWith("The input is only an excerpt")) continue;
+      expect(diagnosisText(report), platform).not.toMatch(/does not (?:show|say) why/);
       for (const [written, fetched] of LOGS)
         if (written.test(text)) expect(report.next?.command ?? "", platform).not.toMatch(fetched);
     }

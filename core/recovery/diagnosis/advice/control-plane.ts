@@ -11,13 +11,19 @@ import {
   talosctl,
 } from "../../procedures/index.ts";
 import { type Adviser, copyFirst, harmless, isServer, onHost, step, usesKubeadm } from "./common.ts";
-import { FOR_KUBEADM } from "./component-logs.ts";
 import type { Advice } from "./damage.ts";
 
+const FOR_KUBEADM = "This is for kubeadm. For another platform, add --platform.";
 const NO_RESET = "Do not run `kubeadm reset` on a control-plane host: it deletes etcd's data and the cluster's CA.";
 const KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
 const KUBELET_PKI = "/var/lib/kubelet/pki";
 const KUBELET_PEM = `${KUBELET_PKI}/kubelet-client-current.pem`;
+
+/** The error names the runtime, or its socket. */
+const RUNTIME_UNITS = [
+  [/Docker daemon|\/docker\.sock/, "docker"],
+  [/\/crio\.sock/, "crio"],
+] as const;
 
 /** A step whose command exists only on kubeadm's hosts. */
 const onKubeadm = (platform: Platform | undefined, text: string, command: string): FixStep =>
@@ -64,11 +70,6 @@ export function checkCertificates(platform: Platform | undefined): FixStep {
     "date -u; kubeadm certs check-expiration",
   );
 }
-
-export const checkKubeletCertificate = step(
-  `On that node, check the clock and the certificate's date. Without ${KUBELET_CONF}, the node has not joined a cluster.`,
-  `date -u; ls ${KUBELET_CONF}; openssl x509 -in ${KUBELET_PEM} -noout -enddate`,
-);
 
 function renewal(platform: Platform | undefined): FixStep[] {
   if (!usesKubeadm(platform) && !isServer(platform))
@@ -174,12 +175,14 @@ export const CONTROL_PLANE_ADVICE = {
       step("Remove its entry from /etc/fstab, or the next reboot turns it on again."),
     ]),
   // https://kubernetes.io/docs/setup/production-environment/container-runtimes/#containerd
-  "runtime-unavailable": ({ situation: { platform } }) =>
-    outsideEtcd(platform, "worker-not-ready", [
+  "runtime-unavailable": ({ errors, situation: { platform } }) => {
+    const unit = RUNTIME_UNITS.find(([pattern]) => pattern.test(errors))?.[1] ?? "containerd";
+    const plugins = unit === "containerd" ? "; grep disabled_plugins /etc/containerd/config.toml" : "";
+    return outsideEtcd(platform, "worker-not-ready", [
       onKubeadm(
         platform,
         "On that node, see whether the runtime runs, and whether its socket is the one in the error. If it has failed, diagnose its log.",
-        "systemctl status containerd --no-pager; grep disabled_plugins /etc/containerd/config.toml",
+        `systemctl status ${unit} --no-pager${plugins}`,
       ),
       ...copyFirst({ platform }),
       step(
@@ -188,7 +191,19 @@ export const CONTROL_PLANE_ADVICE = {
       onKubeadm(
         platform,
         "Start the runtime, also at every boot, and then the kubelet.",
-        "systemctl enable containerd && systemctl restart containerd kubelet",
+        `systemctl enable ${unit} && systemctl restart ${unit} kubelet`,
+      ),
+    ]);
+  },
+  "component-certificate-unreadable": ({ situation: { platform } }) =>
+    outsideEtcd(platform, "apiserver-down", [
+      onHost(
+        { platform },
+        "Find the files in the error, or in the component's flags, such as --tls-cert-file and --tls-private-key-file. Both commands must print the same public key.",
+        "openssl x509 -in CERTIFICATE -noout -pubkey; openssl pkey -in KEY -pubout",
+      ),
+      step(
+        "Keep a copy of both files. Put a matching pair back from a backup, or issue a new pair with the program that installed the cluster. If a file is empty, check first that its disk is not full.",
       ),
     ]),
   "manifest-invalid": ({ situation: { platform } }) =>

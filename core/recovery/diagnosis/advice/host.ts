@@ -129,6 +129,15 @@ export const HOST_ADVICE = {
       ),
       ...checkFilesAndStart(situation),
     ]),
+  "host-out-of-memory": ({ situation }) =>
+    harmless("", [
+      onHost(
+        situation,
+        "See how much memory is available, and which processes use the most.",
+        "free -m; ps -eo rss,comm --sort=-rss | head",
+      ),
+      step("Give the host more memory, or limit those processes, or move them to another host."),
+    ]),
   "slow-disk": ({ situation }) => harmless("slow-disk", diskSteps(situation), KEEP_FSYNC),
   "leader-overloaded": ({ situation }) =>
     harmless(

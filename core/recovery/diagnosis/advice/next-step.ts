@@ -1,209 +1,151 @@
-/** The step that a report without a cause ends with. It changes nothing, and never fetches what the input has. */
+/** The step that a report without a cause ends with. It changes nothing, and usually examines the host. */
 import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import type { Platform } from "../../../contract/diagnosis/platforms.ts";
-import { argument } from "../../findings/index.ts";
 import {
-  configFile,
-  dbDirectory,
   defaultDataDir,
   directoriesOf,
   evidenceStep,
-  LOCATIONS,
-  MANIFESTS,
-  type Need as EtcdNeed,
+  examineStep,
   proceduresFor,
-  PRODUCTS,
   sentences,
   step,
-  talosctl,
 } from "../../procedures/index.ts";
+import { hasDamagedDatabase } from "../logs/exit-verdict.ts";
+import type { Exit } from "../logs/exits.ts";
+import type { Observation } from "../logs/observation.ts";
+import type { Product } from "../logs/platform.ts";
+import type { Meaning } from "../logs/problems.ts";
 import type { Program } from "../logs/programs.ts";
 import { isServer, usesKubeadm } from "./common.ts";
-import { fetchLogs, FOR_KUBEADM, hasLog } from "./component-logs.ts";
-import { adminKubeconfig, checkCertificates, checkKubeletCertificate } from "./control-plane.ts";
+import { fetchLogs } from "./component-logs.ts";
+import { adminKubeconfig } from "./control-plane.ts";
+import { productStep } from "./products.ts";
 
 /** What the input has. */
-interface Given {
+export interface Given {
   readonly platform: Platform | undefined;
-  /** whose lines it has from `host` */
+  readonly product: Product | undefined;
+  /** whose lines it has */
   readonly programs: ReadonlySet<Program>;
-  /** It is too short to be a whole log. */
-  readonly isExcerpt: boolean;
   readonly hasDirectory: boolean;
-  /** where the evidence is */
-  readonly host: string | undefined;
-  readonly unit: string | undefined;
 }
 
+const EXAMINED: readonly (Platform | undefined)[] = [undefined, "kubeadm", "systemd", "k3s", "rke2", "k0s"];
+const CORRECT = "Correct what the error names.";
+const OWN_ERROR = step(`${CORRECT} Then run the command again.`);
+/** The user's own command failed, and the cluster may be healthy. */
+const OWN_ERRORS: readonly (Meaning | undefined)[] = [
+  "etcdctl-conflict",
+  "authentication-refused",
+  "api-not-found",
+  "request-too-large",
+  "preflight-failed",
+  "other-program-crashed",
+];
+
 /** @returns undefined if the input has that evidence, or the platform has no way to get it */
-type Fetcher = (given: Given) => FixStep | undefined;
+type Fetcher = (given: Given, host: string | undefined) => FixStep | undefined;
 
-const WITHOUT_KUBERNETES: readonly (Platform | undefined)[] = [undefined, "systemd", "bitnami", "compose"];
+const members: Fetcher = ({ platform }) => evidenceStep("members", platform);
+const alarms: Fetcher = ({ platform }) => evidenceStep("alarms", platform);
+const latency: Fetcher = ({ platform }, host) =>
+  proceduresFor({ platform }).diskLatency && evidenceStep("disk-latency", platform, host);
 
-const showsKubernetes = ({ platform, programs }: Given): boolean =>
-  !WITHOUT_KUBERNETES.includes(platform) || [...programs].some((program) => program !== "etcd");
+const directory: Fetcher = (given) =>
+  given.hasDirectory
+    ? undefined
+    : step(
+        "Find out whether the member's files are damaged: diagnose its data directory, or a copy of it.",
+        `quorum-lab diagnose ${directoriesOf(given).join(" ")}`,
+      );
 
-const logsOf =
-  (...wanted: Program[]): Fetcher =>
-  (given) =>
-    showsKubernetes(given) ? fetchLogs(wanted, given.programs, given.platform, given.host) : undefined;
-
-const ofEtcd =
-  (need: EtcdNeed): Fetcher =>
-  ({ platform, host }) =>
-    evidenceStep(need, platform, host);
-
-const onShell =
-  (text: string, command: string): Fetcher =>
-  (given) =>
-    proceduresFor(given).hasShell ? step(text, command) : undefined;
-
-const withKubeadm =
-  (text: string, command: string): Fetcher =>
-  ({ platform }) =>
-    usesKubeadm(platform) ? step(sentences(text, platform === undefined ? FOR_KUBEADM : ""), command) : undefined;
-
-/** K3s and k0s log every component to one journal, so a few of its lines say little about etcd. */
-const wholeJournal: Fetcher = ({ platform, isExcerpt, host }) => {
-  if (!isExcerpt || (platform !== "k3s" && platform !== "k0s")) return undefined;
-  const { text, command } = fetchLogs(["etcd"], new Set(), platform, host)!;
-  return step(`The input is only an excerpt of the journal. ${text}`, command);
-};
-
-const etcdLog: Fetcher = (given) => {
-  const { platform, programs, host } = given;
-  if (hasLog("etcd", programs, platform)) return wholeJournal(given);
-  // If the kubelet has not started etcd's pod, only the kubelet's log says why.
-  const isPod = platform === "rke2" || (platform === undefined && showsKubernetes(given));
-  return isPod ? logsOf("rke2", "etcd", "kubelet")(given) : evidenceStep("etcd-log", platform, host);
-};
-
-/** Without a platform, the command would be the one that fetched the input. */
-const peerLogs: Fetcher = ({ platform }) => {
-  if (platform === undefined) return undefined;
+const peers: Fetcher = ({ platform }) => {
+  if (EXAMINED.includes(platform)) return examineStep(undefined, "the host of each of the other members");
   const { text, command } = evidenceStep("etcd-log", platform, "OTHER_HOST");
   const each = "Do that for each of the other members. If there is none, diagnose this member's data directory.";
   return step(sentences(text, each), command);
 };
 
-/** openshift/openshift-ansible, roles/openshift_control_plane/files/scripts/docker/master-logs */
-export const OPENSHIFT_3_LOGS = step(
-  "This comes from OpenShift 3, for which we have no procedures. On a master of 3.10 or 3.11, save the logs of etcd and the API server as root. Then run `quorum-lab diagnose` on both files.",
-  "/usr/local/bin/master-logs etcd etcd > etcd.log 2>&1\n/usr/local/bin/master-logs api api > api-server.log 2>&1",
-);
-
-const containers: Fetcher = (given) =>
-  given.platform === "talos"
-    ? step(
-        "See which containers of the control plane run. `talosctl logs --kubernetes ID` prints the log of a container.",
-        talosctl("NODE", "containers --kubernetes"),
-      )
-    : withKubeadm(
-        "On a control-plane host, see which containers run. If all do, check the load balancer and the address in the error.",
-        "crictl ps -a",
-      )(given);
-
-/** On Talos, the API server's log can be named only after a look at the containers. */
-const controlPlaneLogs: Fetcher = (given) => {
-  const logs = logsOf("rke2", "kubelet", "api-server", "etcd")(given);
-  if (logs === undefined || given.platform !== "talos") return logs;
-  const { text, command } = containers(given)!;
-  return step(`${logs.text} ${text}`, `${logs.command}\n${command}`);
-};
-
-const CORRECT = "Correct what the error names.";
-
-const serverSettings: Fetcher = ({ platform }) => {
-  if (platform === "k0s") return step(`${CORRECT} This shows the flags of k0s.`, `systemctl cat ${LOCATIONS.k0s.unit}`);
-  if (!isServer(platform)) return undefined;
-  const command = `systemctl cat ${PRODUCTS[platform].unit}; cat ${configFile(platform)}`;
-  return step(`${CORRECT} This shows the server's settings, which can include its token.`, command);
-};
-
-const FETCHERS = {
-  "etcd-log": etcdLog,
-  "peer-logs": peerLogs,
-  members: ofEtcd("members"),
-  alarms: ofEtcd("alarms"),
-  "disk-latency": (given) => (proceduresFor(given).diskLatency ? ofEtcd("disk-latency") : etcdLog)(given),
-  "data-directory": (given) =>
-    given.hasDirectory
-      ? undefined
-      : step(
-          "Find out whether the member's files are damaged: diagnose its data directory, or a copy of it.",
-          `quorum-lab diagnose ${directoriesOf(given).join(" ")}`,
-        ),
-  "kernel-log": onShell(
-    "On the member's host, see whether the kernel killed etcd, or reports errors of the disk.",
-    "dmesg -T | grep -iE 'out of memory|killed process|i/o error'",
-  ),
-  ports: (given) =>
-    onShell(
-      `On ${given.host ?? "the member's host"}, see whether etcd listens. If it does, open the TCP ports 2379 and 2380 in that host's firewall and in the network. Otherwise diagnose its log.`,
-      "ss -ltn '( sport = :2379 or sport = :2380 )'",
-    )(given),
-  "control-plane-logs": controlPlaneLogs,
-  "pod-logs": (given) => (given.platform === "talos" ? containers(given) : logsOf("api-server", "etcd")(given)),
-  "kubelet-log": logsOf("kubelet"),
-  "runtime-log": logsOf("runtime"),
-  "server-log": logsOf("k3s", "rke2", "k0s"),
-  containers,
-  "server-settings": serverSettings,
-  "kubelet-settings": withKubeadm(
-    `${CORRECT} This shows the kubelet's flags and its configuration. Then run \`systemctl restart kubelet\`.`,
-    "systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/config.yaml",
-  ),
-  manifests: withKubeadm(
-    `${CORRECT} This shows the flags of the static pods. A file in a flag must also be in one of the pod's volumes.`,
-    `grep -e '- --' -e 'mountPath:' ${MANIFESTS}/kube-*.yaml`,
-  ),
-  "runtime-status": withKubeadm(
-    `${CORRECT} containerd's settings are in /etc/containerd/config.toml, and its own databases in /var/lib/containerd.`,
-    "systemctl status containerd --no-pager; df -h /var/lib/containerd",
-  ),
-  "unit-log": (given) =>
-    onShell(
-      "The input lacks the unit's own error. On that host, read the lines before its exit.",
-      `journalctl -u ${argument(given.unit ?? "UNIT")} -n 200`,
-    )(given),
-  "unit-settings": (given) =>
-    onShell(`${CORRECT} This shows the unit's settings.`, `systemctl cat ${argument(given.unit ?? "UNIT")}`)(given),
-  // https://github.com/k3s-io/k3s/issues/2623 and https://github.com/k3s-io/k3s/issues/755
-  "sqlite-files": ({ platform = "k3s" }) =>
-    step(
-      'Look at the database and its disk. "locked" means that writes wait too long for the disk. "malformed" means that the file is damaged: keep a copy of this directory, and restore it from a backup.',
-      platform === "k3s" ? `ls -lh ${dbDirectory(defaultDataDir(platform))}; df -h ${defaultDataDir(platform)}` : "",
-    ),
-  "own-error": () => step(`${CORRECT} Then run the command again.`),
-  kubeconfig: ({ platform }) => adminKubeconfig(platform),
-  certificates: ({ platform }) => checkCertificates(platform),
-  "kubelet-certificate": ({ platform }) => (usesKubeadm(platform) ? checkKubeletCertificate : undefined),
-  "join-token": withKubeadm(
-    "On a control-plane host, see whether the token exists and has not expired. If it is valid, check that the new node reaches the address in the error.",
-    "kubeadm token list",
-  ),
-  // rancher/rke2-docs, docs/security/token.md
-  "join-address": ({ platform }) =>
-    step(
-      "On this node, see whether the server answers. SERVER_URL is the node's `server` setting, for which an address of 127.0.0.1 in the error stands. If no certificate is printed, check the firewall and the load balancer, and diagnose that server's log.",
-      platform === undefined || isServer(platform) ? "curl -k SERVER_URL/cacerts" : "",
-    ),
-  "disk-space": (given) =>
-    onShell(
-      "On that host, see which file system has no blocks or inodes left.",
-      `df -h; df -i${isServer(given.platform) ? `; du -sh ${defaultDataDir(given.platform)}/*` : ""}`,
-    )(given),
-  "network-pods": () =>
+/** For the symptoms that an examination of one host cannot explain. */
+const FETCHERS: Readonly<Partial<Record<Meaning, Fetcher>>> = {
+  "member-exists": members,
+  "reconfiguration-refused": members,
+  "learner-behind": members,
+  "unknown-peer": members,
+  "endpoint-leads": members,
+  "cluster-check-failed": members,
+  "members-down": members,
+  "database-large": alarms,
+  "database-fragmented": alarms,
+  "frequent-elections": latency,
+  "large-response": latency,
+  "slow-request": latency,
+  "fatal-error": directory,
+  "data-directory-not-empty": directory,
+  "no-quorum": peers,
+  "cluster-not-responding": peers,
+  "disaster-recovery-off": peers,
+  "kubeconfig-missing": ({ platform }) => adminKubeconfig(platform),
+  "join-failed-at-server": ({ platform }) =>
+    usesKubeadm(platform)
+      ? step(
+          "On a control-plane host, see whether the token exists and has not expired. If it is valid, check that the new node reaches the address in the error.",
+          "kubeadm token list",
+        )
+      : undefined,
+  "pod-network-not-ready": () =>
     step("See whether the pods of a network add-on exist and run on that node.", "kubectl get pods -A -o wide"),
-} satisfies Record<string, Fetcher>;
+};
 
-export type Need = keyof typeof FETCHERS;
+/** What to look for, if the symptom shows that. */
+const CHECKS: Readonly<Partial<Record<Meaning, string>>> = {
+  "api-server-without-etcd":
+    "Check the API server's --etcd-servers, that its names resolve, and that etcd answers there.",
+  "connection-refused": "Check that etcd runs, and that the client has the right address, as in --etcd-servers.",
+  "connection-timeout": "If etcd listens, open the TCP ports 2379 and 2380 in its host's firewall and in the network.",
+  "api-server-unreachable": "Compare the answer of the load balancer's address with that of each API server behind it.",
+  "api-server-untrusted": "If the control plane works, replace the client's kubeconfig.",
+  "api-server-unauthorized": "If no certificate has expired, the client has an old copy of its kubeconfig.",
+  "stopped-by-signal":
+    "If nobody stopped etcd on purpose, look for failed probes in the kubelet's log, and compare the cgroup drivers of the kubelet and the runtime (SystemdCgroup).",
+  "lease-lost": "If the API server and etcd run, suspect a slow disk.",
+  "server-not-ready": "That server becomes ready only when a majority of the servers run etcd.",
+  "server-unreachable":
+    "Check the address in this node's `server` setting, the firewall, the load balancer, and that server.",
+  // https://github.com/k3s-io/k3s/issues/2623 and https://github.com/k3s-io/k3s/issues/755
+  "sqlite-error":
+    '"locked" means that writes wait too long for the disk. "malformed" means that the file is damaged: keep a copy of server/db, and restore it from a backup.',
+};
 
-/** @param needs the most useful comes first. The members' health is always left to ask for. */
-export function nextStep(needs: readonly Need[], given: Given): FixStep {
-  for (const need of needs) {
-    const found: FixStep | undefined = FETCHERS[need](given);
-    if (found !== undefined) return found;
-  }
-  return evidenceStep("members", given.platform);
+/** k3s-io/docs, docs/faq.md, and rancher/rke2-docs, docs/reference/logging.md */
+function checkAfter(exit: Exit, { platform, product }: Given): string {
+  const servers = isServer(platform) ? [platform] : product === "k3s-or-rke2" ? (["k3s", "rke2"] as const) : [];
+  const paths = (end: string): string =>
+    servers.map((server) => `${defaultDataDir(server)}/agent/containerd${end}`).join(" or ");
+  if (hasDamagedDatabase(exit))
+    return `containerd's databases are in ${paths("") || "its root directory, by default /var/lib/containerd"}. They have no data of etcd.`;
+  if (exit.program === "runtime" && servers.length > 0)
+    return `containerd's errors are in ${paths("/containerd.log")}.`;
+  return exit.hasReason ? CORRECT : "";
+}
+
+/** @param isSymptom otherwise only an alarm, which etcd may not log, is left to ask a member for */
+function hostStep({ platform, product, programs }: Given, host: string | undefined, isSymptom: boolean): FixStep {
+  if (product === "k3s-or-rke2" && host === undefined) return productStep(product);
+  if (EXAMINED.includes(platform)) return examineStep(host, "a host of etcd or of the control plane");
+  const need = !programs.has("etcd") ? "etcd-log" : isSymptom ? "members" : "alarms";
+  return fetchLogs(platform!, programs, host) ?? evidenceStep(need, platform, host);
+}
+
+export function nextStep(observation: Observation | undefined, given: Given): FixStep {
+  const { about, exit, host } = observation ?? {};
+  const { product, programs } = given;
+  if (product === "microk8s" || product === "dqlite") return productStep(product, exit?.unit);
+  if (product === "openshift-3") return programs.has("etcd") ? members(given, host)! : productStep(product);
+  if (OWN_ERRORS.includes(about) || (exit?.program === "kubectl" && exit.hasReason)) return OWN_ERROR;
+  // The commands of K3s and RKE2 differ, and the examination finds out which of them it is.
+  const special = product === undefined && about !== undefined ? FETCHERS[about]?.(given, host) : undefined;
+  if (special !== undefined) return special;
+  const { text, command } = hostStep(given, host, about !== undefined);
+  return step(sentences(exit ? checkAfter(exit, given) : ((about && CHECKS[about]) ?? ""), text), command);
 }

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { evidenceStep } from "../../procedures/index.ts";
 import { diagnose } from "../diagnose.ts";
-import { causesOf, failure, idsOf, PEER, ready, reportOf, start, zap } from "../testing/logs.ts";
+import { causesOf, examines, failure, idsOf, PEER, ready, reportOf, start, zap } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
 
 const CRC = "walpb: crc mismatch";
@@ -63,7 +63,10 @@ it.each([
   [[start(0), ready(1)], "etcd started and served clients"],
   [[start(0), ready(1), start(2)], "ends before etcd served clients"],
   [[start(0), ready(1), signal(2)], "stopped it with a signal"],
-  [[ready(0), "Mar  5 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, status=1"], "does not say why"],
+  [
+    [ready(0), "Mar  5 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, status=1"],
+    "No cause was recognized",
+  ],
   [[ready(0), "panic: something new"], "not recognized: panic: something new"],
   [[compaction(0)], "does not show that etcd is healthy"],
   [[zap(0, "apply request took too long")], "Requests were slow"],
@@ -180,20 +183,16 @@ it("asks for the data directory first, and prints alternatives as lists of their
 });
 
 it("says what to collect only if the log decides nothing", async () => {
-  for (const line of ["-- No entries --", "web: cannot listen"])
-    expect((await reportOf(line)).next).toEqual(evidenceStep("etcd-log", undefined));
-  for (const line of [election(0), start(0)])
-    expect((await reportOf(line)).next).toEqual(evidenceStep("members", undefined));
+  for (const line of ["-- No entries --", "web: cannot listen", election(0), start(0)])
+    expect((await reportOf(line)).next!.command).toBe(examines());
   expect(await reportOf(failure(0, CRC))).not.toHaveProperty("next");
 });
 
 it("asks for the alarms of releases that do not log them", async () => {
   const serving = (version: string): Promise<DiagnosisReport> =>
     reportOf(start(0, "m1", { "etcd-version": version }), ready(1));
-  expect(await serving("3.6.17")).toMatchObject({
-    notes: [expect.stringContaining("etcdctl alarm list")],
-    next: evidenceStep("alarms", undefined),
-  });
+  expect((await serving("3.6.17")).notes).toEqual([expect.stringContaining("etcdctl alarm list")]);
+  expect((await reportOf(`kv-1  | ${ready(1)}`)).next).toEqual(evidenceStep("alarms", "compose"));
   expect((await serving("3.5.37")).notes).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 /** Of the problems that last, separates the causes from those that another problem explains. */
 import { exitsOf } from "./exits.ts";
-import type { History } from "./history.ts";
+import { CERTIFICATES, type History, isBetweenPeers, REJECTIONS } from "./history.ts";
 import { type Hit, REPEATS } from "./member-log.ts";
 import { isFatal, type Meaning, type ProblemId, problemOf, PROBLEMS } from "./problems.ts";
 import { isProgram } from "./programs.ts";
@@ -9,12 +9,6 @@ import { message } from "./rules/message.ts";
 
 const EVIDENCE_MAX = 4;
 const RANKING = Object.keys(PROBLEMS) as ProblemId[];
-const CERTIFICATES: readonly Meaning[] = [
-  "certificate-expired",
-  "certificate-not-yet-valid",
-  "certificate-name-mismatch",
-];
-const REJECTIONS: readonly Meaning[] = [...CERTIFICATES, "certificate-rejected", "tls-mismatch"];
 /** These occur while etcd runs, and do not keep it from starting. */
 const OUTLASTS_EXIT: readonly Meaning[] = ["nospace", "data-inconsistent", "cluster-id-mismatch", ...REJECTIONS];
 
@@ -76,10 +70,6 @@ export function unknownFailure(history: History): Hit | undefined {
 
 function has(hits: readonly Hit[], ...ids: Meaning[]): boolean {
   return hits.some(({ means }) => ids.includes(means));
-}
-
-function isBetweenPeers({ topic, text, outside }: Hit): boolean {
-  return !outside && (topic !== "" || /peer|cluster response|DNSNames/.test(text));
 }
 
 /** One client with a wrong certificate or scheme is common, and rarely why a cluster is down. */

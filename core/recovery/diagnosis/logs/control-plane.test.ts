@@ -28,7 +28,7 @@ it.each<[string, string, Platform | undefined, RegExp]>([
 it("names the host that has no route, and not the client's first endpoint", async () => {
   const { verdict, next } = await reportOf(sample("kubespray-no-route"));
   expect(verdict).toMatch(/^etcd cannot be reached at 192\.0\.2\.13:2379\./);
-  expect(next!.text).toMatch(/^On 192\.0\.2\.13, .* 2379 and 2380 .*firewall/);
+  expect(next!.text).toMatch(/2379 and 2380 .*firewall.* Examine 192\.0\.2\.13:/);
 });
 
 it("does not take a member that asks two peers for one of two", async () => {
@@ -50,6 +50,10 @@ const EXPIRED = "x509: certificate has expired or is not yet valid: current time
 const REJECTED = klog("authentication", `"Unable to authenticate the request" err="${EXPIRED}"`);
 const REFUSED = 'Get "https://192.0.2.1:6443/api/v1/nodes": dial tcp 192.0.2.1:6443: connect: connection refused';
 const SWAP = kubeletExit("failed to run Kubelet: running with swap on is not supported, please disable swap");
+const STARTED = journal("kubelet", klog("server", '"Started kubelet"', "I"), 20);
+const RUNTIME_DOWN = kubelet('"Skipping pod synchronization" err="container runtime is down"');
+const watched = (error: string): string =>
+  kubelet(`"Unable to process watch event" err="/a/etcd.yaml: couldn't parse as pod(${error}), please check"`);
 const NO_SOCKET = "validate service connection: validate CRI v1 runtime API for endpoint";
 const adding = (listed: string): string =>
   server("k3s", "info", `Adding https://192.0.2.3:2380 to etcd cluster [a-1=https://192.0.2.1:2380 ${listed}]`);
@@ -64,7 +68,7 @@ it.each<[string[], string[]]>([
   [['Error from server (InternalError): failed calling webhook "a": no endpoints'], ["webhook-unavailable"]],
   [[klog("controller", "stale GroupVersion discovery: metrics.k8s.io/v1beta1")], []],
   [[SWAP], ["swap-enabled"]],
-  [[SWAP, kubelet('"Started kubelet"', 20)], []],
+  [[SWAP, STARTED], []],
   [[SWAP, kubeletExit("unknown flag: --a", 20)], []],
   [[kubeletExit(`failed to run Kubelet: ${NO_SOCKET}`)], ["runtime-unavailable"]],
   [[`ERRO[0000] ${NO_SOCKET} "unix:///var/run/dockershim.sock"`], []],
@@ -80,101 +84,94 @@ it.each<[string[], string[]]>([
   [[adding("b-2=https://192.0.2.33:2380")], []],
   [[sample("talos-vip"), "waiting for etcd members to be control plane nodes: OK"], []],
   [[zap(0, "failed to open WAL", { level: "fatal", error: "too many open files" })], ["file-descriptors-exhausted"]],
+  [[RUNTIME_DOWN], ["runtime-unavailable"]],
+  [[RUNTIME_DOWN, kubelet("later", 90)], []],
+  [["Cannot connect to the Docker daemon at unix:///var/run/docker.sock."], []],
+  [[watched("yaml: line 3: did not find expected key")], ["manifest-invalid"]],
+  [[watched("yaml: line 3: did not find expected key"), kubelet("later", 180)], []],
+  [[watched("Object 'Kind' is missing in 'null'")], []],
+  [[journal("kernel", "Out of memory: Killed process 7 (java)")], ["host-out-of-memory"]],
+  [[journal("kernel", "Out of memory: Killed process 7 (etcd)")], ["out-of-memory"]],
+  [[journal("kernel", "Memory cgroup out of memory: Killed process 7 (java)")], []],
+  [
+    [klog("run", '"command failed" err="tls: private key does not match public key"')],
+    ["component-certificate-unreadable"],
+  ],
+  [["Error: tls: failed to find any PEM data in certificate input"], []],
   [[kubelet("inotify_init: too many open files")], []],
 ])("finds a cause only where the output shows it: %#", async (lines, causes) => {
   expect(await causesOf(...lines)).toEqual(causes);
 });
 
-const ALL_LOGS = /-u kubelet .*kube-system_kube-.*kube-system_etcd-/s;
-const PODS_ONLY = /^(?!.*-u kubelet).*kube-system_kube-/s;
+const EXAMINES = /^quorum-lab diagnose --script /;
 
 it.each<[string[], RegExp, RegExp]>([
   [
     ["The connection to the server 192.0.2.1:6443 was refused - did you specify the right host or port?"],
     /^The API server does not listen/,
-    ALL_LOGS,
+    EXAMINES,
   ],
   [
     ["The connection to the server localhost:8080 was refused - did you specify the right host or port?"],
     /^kubectl has no kubeconfig/,
     /admin\.conf/,
   ],
-  [["Unable to connect to the server: net/http: TLS handshake timeout"], /^The API server does not answer/, ALL_LOGS],
-  [
-    ["Unable to connect to the server: x509: certificate signed by unknown authority"],
-    /^A client rejects/,
-    /admin\.conf/,
-  ],
-  [["error: You must be logged in to the server (Unauthorized)"], /^The API server rejects/, /check-expiration/],
-  [["error execution phase wait-control-plane: couldn't initialize a Kubernetes cluster"], /^kubeadm waited/, ALL_LOGS],
+  [["Unable to connect to the server: net/http: TLS handshake timeout"], /^The API server does not answer/, EXAMINES],
+  [["Unable to connect to the server: x509: certificate signed by unknown authority"], /^A client rejects/, EXAMINES],
+  [["error: You must be logged in to the server (Unauthorized)"], /^The API server rejects/, EXAMINES],
+  [["error execution phase wait-control-plane: couldn't initialize a Kubernetes cluster"], /^kubeadm waited/, EXAMINES],
   [
     ["error execution phase preflight: couldn't validate the identity of the API Server"],
     /^kubeadm cannot join/,
     /token list/,
   ],
-  [["my control plane is down"], /^No cause found/, ALL_LOGS],
-  [[kubelet(REFUSED)], /^The API server does not listen/, PODS_ONLY],
+  [["my control plane is down"], /^No cause found/, EXAMINES],
+  [[kubelet(REFUSED)], /^The API server does not listen/, EXAMINES],
   [
     [kubelet("restarting failed container=kube-apiserver pod=a")],
     /^The kubelet keeps restarting a component/,
-    PODS_ONLY,
+    EXAMINES,
   ],
-  [
-    ["1a2b   a31e   20 seconds ago   Exited   kube-apiserver   41   0a1b"],
-    /^The kubelet keeps restarting a/,
-    PODS_ONLY,
-  ],
+  [["1a2b   a31e   20 seconds ago   Exited   kube-apiserver   41   0a1b"], /^The kubelet keeps restarting a/, EXAMINES],
   [
     [kubelet('"Failed to create sandbox for pod" pod="kube-system/etcd-cp1"')],
     /^The container runtime cannot/,
-    /-u containerd/,
+    EXAMINES,
   ],
-  [[kubelet("Adding debug handlers")], /^No cause found\. The kubelet wrote this text/, PODS_ONLY],
-  [
-    [kubeletExit("unknown flag: --a"), failed("kubelet")],
-    /^The kubelet ended .* not etcd's: .*--a/,
-    /systemctl cat kubelet/,
-  ],
+  [[kubelet("Adding debug handlers")], /^No cause found\. The kubelet wrote this text/, EXAMINES],
+  [[kubeletExit("unknown flag: --a"), failed("kubelet")], /^The kubelet ended .* not etcd's: .*--a/, EXAMINES],
   [
     [kubelet("invalid kernel flag"), failed("kubelet")],
     /^The kubelet has failed: .* last line is: .*kernel flag/,
-    /cat kubelet/,
+    EXAMINES,
   ],
-  [
-    ["● kubelet.service - kubelet", "Active: activating (auto-restart)"],
-    /^The kubelet has failed/,
-    /journalctl -u kubelet/,
-  ],
-  [[journal("kube-apiserver", "Error: unknown flag: --a")], /^The API server ended .* not etcd's/, /manifests/],
-  [[journal("containerd", "containerd: failed to load TOML")], /^The container runtime ended/, /status containerd/],
-  [[klog("leaderelection", "leaderelection lost", "F")], /^A component lost its leader election/, /kube-system_etcd-/],
-  [[server("k3s", "fatal", "leaderelection lost for k3s")], /^A component lost/, /wal_fsync/],
-  [[server("k3s", "fatal", "failed to find memory cgroup")], /^K3s ended .* not etcd's: .*cgroup/, /systemctl cat k3s/],
+  [["● kubelet.service - kubelet", "Active: activating (auto-restart)"], /^The kubelet has failed/, EXAMINES],
+  [[journal("kube-apiserver", "Error: unknown flag: --a")], /^The API server ended .* not etcd's/, EXAMINES],
+  [[journal("containerd", "containerd: failed to load TOML")], /^The container runtime ended/, EXAMINES],
+  [[klog("leaderelection", "leaderelection lost", "F")], /^A component lost its leader election/, EXAMINES],
+  [[server("k3s", "fatal", "leaderelection lost for k3s")], /^A component lost/, EXAMINES],
+  [[server("k3s", "fatal", "failed to find memory cgroup")], /^K3s ended .* not etcd's: .*cgroup/, EXAMINES],
   [
     [server("k3s", "fatal", "starting kubernetes: failed to get CA certs: EOF")],
     /^K3s or RKE2 does not reach/,
-    /cacerts/,
+    EXAMINES,
   ],
-  [[server("rke2", "info", "Pod for kube-apiserver not synced")], /^K3s or RKE2 waits/, /agent\/logs\/kubelet\.log/],
-  [[failed("haproxy")], /^haproxy has failed/, /^journalctl -u haproxy/],
-  [[journal("kube-apiserver", "Error: bad"), failed("kube-apiserver")], /^The API server ended/, /cat kube-apiserver/],
+  [[server("rke2", "info", "Pod for kube-apiserver not synced")], /^K3s or RKE2 waits/, EXAMINES],
+  [[failed("haproxy")], /^haproxy has failed/, EXAMINES],
+  [[journal("kube-apiserver", "Error: bad"), failed("kube-apiserver")], /^The API server ended/, EXAMINES],
   [
     [server("k3s", "fatal", "starting kubernetes: database disk image is malformed")],
     /^The datastore is SQLite/,
-    /server\/db/,
+    EXAMINES,
   ],
   [
     ["kube-system   kube-apiserver-cp1   0/1   Running   14 (12s ago)   13m"],
     /^The kubelet keeps restarting/,
-    PODS_ONLY,
+    EXAMINES,
   ],
-  [["Job for rke2-server.service failed because the control process exited"], /^RKE2 has failed/, /-u rke2-server/],
+  [["Job for rke2-server.service failed because the control process exited"], /^RKE2 has failed/, EXAMINES],
   [['[talos] task startAllServices (1/1): service "kubelet" to be "up"'], /^Talos waits/, /talosctl \S+ logs kubelet/],
-  [
-    [start(0, "m1", { "data-dir": "/var/lib/rancher/rke2/server/db/etcd" }), ready(1)],
-    /^No cause found/,
-    /kubelet\.log/,
-  ],
+  [[start(0, "m1", { "data-dir": "/var/lib/rancher/rke2/server/db/etcd" }), ready(1)], /^No cause found/, EXAMINES],
 ])("names the component and the next command: %#", async (lines, verdict, command) => {
   expect(await reportOf(...lines)).toMatchObject({
     causes: [],
@@ -191,11 +188,13 @@ it("reads the log of etcd inside that of k0s", async () => {
 
 it("calls a fatal line earlier if its program ran again", async () => {
   const after = (...lines: string[]): Promise<DiagnosisReport> => reportOf(kubeletExit("unknown flag: --a"), ...lines);
-  expect(await after(kubelet('"Started kubelet"', 20))).toMatchObject({
+  expect(await after(STARTED)).toMatchObject({
     verdict: expect.stringMatching(/^No cause found/),
     symptoms: [{ id: "fatal-line", summary: expect.stringMatching(/^Earlier/) }],
   });
-  expect((await after(journal("etcd", ready(20), 20))).verdict).toMatch(/^The kubelet ended/);
+  const serves = klog("secure_serving", "Serving securely on [::]:6443", "I");
+  for (const other of [journal("etcd", ready(20), 20), journal("kube-apiserver", serves, 20)])
+    expect((await after(other)).verdict).toMatch(/^The kubelet ended/);
 });
 
 it("names both places in which Talos keeps its encryption keys", async () => {

@@ -12,6 +12,7 @@ const exited = (unit: string, status: string): string[] => [
 const ansible = (stderr: string): string =>
   `fatal: [cp1]: FAILED! => ${JSON.stringify({ changed: false, msg: "non-zero return code", rc: 1, stderr })}`;
 const ELECTION = "a1a1a1a1a1a1a1a1 is starting a new election at term 812";
+const CORRECT = /^Correct what the error names\. Examine /;
 const K3S_LINE = journal("k3s", 'time="2026-03-05T10:00:00Z" level=info msg="containerd is now running"');
 
 it.each<[string, string[], Platform | undefined, RegExp, RegExp]>([
@@ -20,7 +21,7 @@ it.each<[string, string[], Platform | undefined, RegExp, RegExp]>([
     [ansible("client: etcd cluster is unavailable or misconfigured; endpoint https://192.0.2.7:2379 exceeded header")],
     undefined,
     /^A client's requests to etcd failed.*cluster is unavailable/,
-    /^Diagnose etcd's own log/,
+    /^Examine 192\.0\.2\.7:/,
   ],
   ["an unknown program's error", [ansible("")], undefined, /^A program ended with this error/, /./],
   [
@@ -35,30 +36,30 @@ it.each<[string, string[], Platform | undefined, RegExp, RegExp]>([
     ["etcd.service - etcd", "Active: activating (auto-restart)", "Main PID: 7 (code=exited, status=203/EXEC)"],
     undefined,
     /^etcd did not run.* EXEC\. The file in ExecStart=/,
-    /systemctl cat etcd$/,
+    CORRECT,
   ],
   [
     "a unit whose user is missing",
     [journal("(etcd)", "etcd.service: Failed at step USER spawning /opt/etcd"), ...exited("etcd", "217/USER")],
     "systemd",
     /^etcd did not run.*User=.*spawning \/opt\/etcd/,
-    /systemctl cat etcd$/,
+    CORRECT,
   ],
-  ["another unit's step", exited("rke2-server", "200/CHDIR"), "rke2", /WorkingDirectory=/, /cat rke2-server$/],
-  ["a rare step", exited("kubelet", "209/STDOUT"), undefined, /STDOUT.*man systemd\.exec/, /cat kubelet$/],
+  ["another unit's step", exited("rke2-server", "200/CHDIR"), "rke2", /WorkingDirectory=/, CORRECT],
+  ["a rare step", exited("kubelet", "209/STDOUT"), undefined, /STDOUT.*man systemd\.exec/, CORRECT],
   [
     "a unit that systemd has started since",
     [...exited("etcd", "203/EXEC"), ...exited("etcd", "1/FAILURE")],
     "systemd",
     /^etcd exited/,
-    /journalctl -u etcd/,
+    /^Examine cp1:/,
   ],
   [
     "a kubelet's exit without its error",
     [...exited("kubelet", "255/EXCEPTION"), journal("kubelet", "Flag --a has been deprecated")],
     undefined,
     /^The kubelet has failed/,
-    /^The input lacks.*journalctl -u kubelet/s,
+    /^Examine cp1:/,
   ],
   [
     "OpenShift 3",
@@ -73,14 +74,14 @@ it.each<[string, string[], Platform | undefined, RegExp, RegExp]>([
     ["/usr/bin/k3s server --cluster-init", `raft2026/03/05 10:00:00 INFO: ${ELECTION}`],
     "k3s",
     /election at term 812/,
-    /other members.*OTHER_HOST.*journalctl -u k3s/s,
+    /^Examine .* the other members/,
   ],
   [
     "an election of k0s in a line that the pager cut",
     [journal("k0s", `time="2026-03-05 10:00:00" level=info msg=${JSON.stringify(zap(0, ELECTION))} compo>`)],
     "k0s",
     /election at term 812/,
-    /OTHER_HOST.*journalctl -u k0scontroller/s,
+    /^Examine .* the other members/,
   ],
   [
     "an election that found a leader",
@@ -89,8 +90,7 @@ it.each<[string, string[], Platform | undefined, RegExp, RegExp]>([
     /^No cause found/,
     /./,
   ],
-  ["a few lines of K3s", [K3S_LINE], "k3s", /^No cause found/, /only an excerpt.*journalctl -u k3s/s],
-  ["a whole journal of K3s", Array<string>(300).fill(K3S_LINE), "k3s", /^No cause found/, /^(?!.*journalctl)/s],
+  ["a few lines of K3s", [K3S_LINE], "k3s", /^No cause found/, /^Examine /],
   [
     "a client's error on RKE2",
     [
@@ -99,14 +99,14 @@ it.each<[string, string[], Platform | undefined, RegExp, RegExp]>([
     ],
     "rke2",
     /^A client's requests/,
-    /-u rke2-server.*kubelet\.log.*kube-system_etcd-/s,
+    /^Examine /,
   ],
   [
     "the health check of k0s",
     [journal("k0s", 'time="2026-03-05 10:00:00" level=error msg="health-check: Etcd might be down: cont>')],
     "k0s",
     /^k0s reports that etcd fails/,
-    /journalctl -u k0scontroller/,
+    /^Examine cp1:/,
   ],
   [
     "Bitnami's chart without disaster recovery",

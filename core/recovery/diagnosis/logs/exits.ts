@@ -12,6 +12,9 @@ const EXIT_MS = 60_000;
 /** These say only that something else did not answer. */
 const WAITED =
   /leader ?election lost|deadline exceeded|timed out|timeout|connection refused|PostStartHook|unhealthy cluster/i;
+const UNIT = /([\w.@-]{1,64})\.service|^FAIL: {1,4}Service ([\w.@-]{1,64})/;
+/** Each of these starts whether or not the others run. */
+const INDEPENDENT: readonly (string | undefined)[] = ["kubelet", "api-server", "controller-manager", "scheduler"];
 const SAYS_NO_MORE: readonly Meaning[] = ["fatal-error", "server-exited", "other-program-crashed"];
 
 export interface Exit {
@@ -43,7 +46,7 @@ function exitOf(history: History, topic: string): Exit {
   const [fatal, failed] = [history.last("fatal-line", topic), history.last("unit-failed", topic)];
   const failures = history.all("unit-failed").filter((hit) => hit.topic === topic);
   const isDown = failures.some(({ message }) => message === UNIT_IS_DOWN);
-  const unit = failures.map(({ text }) => /([\w.@-]{1,64})\.service/.exec(text)?.[1]).findLast(Boolean);
+  const unit = failures.map(({ text }) => UNIT.exec(text)?.slice(1).find(Boolean)).findLast(Boolean);
   const notStarted = failedStart(failures);
   if (notStarted !== undefined && history.isAfter(notStarted, fatal))
     return {
@@ -77,6 +80,7 @@ function exitOf(history: History, topic: string): Exit {
     lines: [fatal],
     isUnit: failed !== undefined,
     isOver: !isDown && isOver(history, isOfEtcd ? known : fatal, program),
+    unit,
     hasReason: !isSymptomLine && !WAITED.test(fatal.text),
   };
 }
@@ -108,5 +112,10 @@ function onlyProgram({ programs }: History, { text }: Hit): string {
 function isOver(history: History, hit: Hit, program: string): boolean {
   if (program === "etcd") return history.isOver(hit);
   const recoveries: readonly Meaning[] = isProgram(program) ? ["component-ready"] : ["ready", "endpoint-healthy"];
-  return recoveries.some((means) => history.isAfter(history.last(means), hit)) || interval(hit, history.end) > QUIET_MS;
+  const isOwn = ({ writer }: Hit): boolean =>
+    writer === program || !INDEPENDENT.includes(writer) || !INDEPENDENT.includes(program);
+  return (
+    recoveries.some((means) => history.isAfter(history.all(means).findLast(isOwn), hit)) ||
+    interval(hit, history.end) > QUIET_MS
+  );
 }

@@ -1,6 +1,7 @@
 /** One member's logs in the order of time, and which of its problems still last when they end. */
 import type { Facts } from "./facts.ts";
 import { type Hit, type MemberLog, REPEATS, type Tally } from "./member-log.ts";
+import { containerAt } from "./pod-logs.ts";
 import { type ContextId, isFatal, isProblem, type Meaning, type ProblemId, problemOf } from "./problems.ts";
 import type { Program } from "./programs.ts";
 
@@ -19,6 +20,26 @@ const NO_REFUSAL_MS = 60_000;
 const DISORDER_MS = { min: 60_000, max: 180 * 86_400_000 } as const;
 /** Members start one after the other, so each briefly lacks its peers. */
 const STARTUP_NOISE: readonly Meaning[] = ["no-quorum", "peer-unreachable"];
+export const CERTIFICATES: readonly Meaning[] = [
+  "certificate-expired",
+  "certificate-not-yet-valid",
+  "certificate-name-mismatch",
+];
+export const REJECTIONS: readonly Meaning[] = [...CERTIFICATES, "certificate-rejected", "tls-mismatch"];
+/** What etcd and the other components log while an API server fails. */
+const WITHOUT_API_SERVER: readonly Meaning[] = [...REJECTIONS, "api-server-refused"];
+/** An API server starts in spite of these. */
+const ALARMS: readonly Meaning[] = ["nospace", "data-inconsistent"];
+
+export function isBetweenPeers({ topic, text, outside }: Hit): boolean {
+  return !outside && (topic !== "" || /peer|cluster response|DNSNames/.test(text));
+}
+
+function apiServerStarts(logs: readonly MemberLog[]): Hit[] {
+  return logs
+    .flatMap(({ tallies }) => tallies.flatMap(({ hits }) => hits))
+    .filter(({ means, writer }) => means === "component-ready" && writer === "api-server");
+}
 
 export class History {
   readonly facts: Facts;
@@ -44,7 +65,11 @@ export class History {
   private readonly files: ReadonlyMap<string, number>;
   private readonly newest = new Map<string, Hit>();
 
-  constructor(readonly logs: readonly MemberLog[]) {
+  /** @param starts of the API servers in the whole input */
+  constructor(
+    readonly logs: readonly MemberLog[],
+    private readonly starts: readonly Hit[] = apiServerStarts(logs),
+  ) {
     const ordered = logs.toSorted((a, b) => endOf(a) - endOf(b));
     this.files = new Map(ordered.map(({ file }, position) => [file, position]));
     this.facts = ordered.reduce<Facts>((facts, log) => ({ ...facts, ...log.facts }), {});
@@ -101,7 +126,7 @@ export class History {
   isOver(hit: Hit): boolean {
     const { means } = hit;
     if (hit.message.endedBy?.some((context) => this.isAfter(this.last(context), hit)) === true) return true;
-    if (hit.outside && this.isOverForClient(hit)) return true;
+    if ((hit.outside && this.isOverForClient(hit)) || this.isOverForApiServer(hit)) return true;
     if (!isProblem(means) || isFatal(means))
       return (
         this.isAfter(this.last("ready"), hit) ||
@@ -113,7 +138,7 @@ export class History {
     // The initial corruption check raises no alarm: it runs again at each start.
     const survivesRestart = persistent === true && !/inconsistency with peers|different hash/.test(hit.text);
     if (!survivesRestart && this.isInLaterRun(this.last("ready"), hit)) return true;
-    return interval(hit, this.end) > quietMs;
+    return interval(hit, this.end) > (hit.message.quietMs ?? quietMs);
   }
 
   /** Whether a warning that recurs while its problem lasts did not, and the member went on serving. */
@@ -130,6 +155,15 @@ export class History {
     const isAnswer = hit.message.means === "no-leader";
     return (
       this.isAfter(this.last("client-served"), hit) || (isAnswer && this.isAfter(this.last("connection-refused"), hit))
+    );
+  }
+
+  /** An API server serves only after it has connected to etcd. Only times can order the lines of different programs. */
+  private isOverForApiServer(hit: Hit): boolean {
+    const isOwn = hit.writer === "api-server" && !ALARMS.includes(hit.means);
+    const isAboutIt = WITHOUT_API_SERVER.includes(hit.means) && !isBetweenPeers(hit) && hit.writer !== "kubectl";
+    return this.starts.some((start) =>
+      isOwn ? this.files.has(start.file) && this.isAfter(start, hit) : isAboutIt && interval(hit, start) > 0,
     );
   }
 
@@ -220,7 +254,8 @@ export function historiesOf(logs: readonly MemberLog[]): History[] {
     if (group === undefined) groups.push([log]);
     else group.push(log);
   }
-  return groups.map((group) => new History(group));
+  const starts = apiServerStarts(logs);
+  return groups.map((group) => new History(group, starts));
 }
 
 function isSameMember(a: MemberLog, b: MemberLog): boolean {
@@ -235,7 +270,7 @@ function isSameMember(a: MemberLog, b: MemberLog): boolean {
 /** A container's 0.log and 1.log, or a file and its rotated copies. Logs of different members overlap in time. */
 function isContinuation(a: MemberLog, b: MemberLog): boolean {
   const seriesOf = ({ file }: MemberLog): string | undefined =>
-    /^(.*?)(?:(?<=^|\/)\d+)?\.log(?:[.-][\d-]+)?(?:\.gz)?$/.exec(file)?.[1];
+    containerAt(file) ?? /^(.*?)(?:(?<=^|\/)\d+)?\.log(?:[.-][\d-]+)?(?:\.gz)?$/.exec(file)?.[1];
   if (a.file === b.file || seriesOf(a) === undefined || seriesOf(a) !== seriesOf(b)) return false;
   const names = [a.facts.name, b.facts.name];
   if (!names.includes(undefined)) return names[0] === names[1];

@@ -10,14 +10,16 @@ import type {
 } from "../../../contract/diagnosis/report.ts";
 import type { DetectedPlatform, Platform } from "../../../contract/diagnosis/platforms.ts";
 import { adviceFor } from "../advice/index.ts";
-import { nextStep, OPENSHIFT_3_LOGS } from "../advice/next-step.ts";
+import { type Given, nextStep } from "../advice/next-step.ts";
+import { adviceOnProduct } from "../advice/products.ts";
 import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
 import { exitsOf } from "./exits.ts";
 import type { Facts } from "./facts.ts";
 import { historiesOf, type History } from "./history.ts";
+import { kindOf } from "./last-errors.ts";
 import { type Hit, isRecognized, type MemberLog } from "./member-log.ts";
-import { endingOf, isRunning, newClusterSummary, type Observation, observe } from "./observation.ts";
-import { detectPlatform, isOpenShift3 } from "./platform.ts";
+import { endingOf, isRunning, type Observation, observe } from "./observation.ts";
+import { detectPlatform, productOf, UNSUPPORTED } from "./platform.ts";
 import {
   isEvent,
   isProblem,
@@ -28,11 +30,12 @@ import {
   type SymptomId,
   SYMPTOMS,
 } from "./problems.ts";
+import { PROGRAM_NAMES } from "./programs.ts";
 import { newClusterOf } from "./restarts.ts";
 
 const SYMPTOM_EVIDENCE_MAX = 3;
-/** One start of K3s or k0s logs more lines. */
-const EXCERPT_LINES_MAX = 100;
+/** for each program */
+const LAST_ERRORS_MAX = 3;
 const EARLIER = "Earlier, but not at the end of the log: ";
 const CAN_END: readonly SymptomId[] = [
   "fatal-error",
@@ -44,6 +47,9 @@ const CAN_END: readonly SymptomId[] = [
   "connection-timeout",
   "waiting-to-join",
   "health-check-failed",
+  "client-error",
+  "api-server-without-etcd",
+  "api-server-refused",
 ];
 const IDS = [...Object.keys(PROBLEMS), ...Object.keys(SYMPTOMS)] as (ProblemId | SymptomId)[];
 
@@ -76,37 +82,26 @@ export function diagnoseLogs(
       histories.filter((history) => !isCause(id, history, found) && !isEvidence(history.last(id), found)),
     ),
   );
+  const product = productOf(logs, platform?.id);
+  const programs = new Set(histories.flatMap((history) => [...history.programs]));
+  const given = { platform: platform?.id, product, programs, hasDirectory };
   const observation = logs.length === 0 ? undefined : observe(histories);
-  const causes = found.map((cause) => causeOf(cause, platform?.id));
+  const unsupported = product && UNSUPPORTED[product];
+  const causes = found.map((cause) => causeOf(cause, given));
   const quoted = [...causes.flatMap(({ evidence }) => evidence), ...symptoms.map(({ evidence }) => evidence[0]!)];
+  const known = [...fatalLines(histories, quoted), ...symptoms, ...newClusters(histories, found)];
   return {
     causes,
-    symptoms: [...fatalLines(histories, quoted), ...newClusters(histories, found), ...symptoms],
+    symptoms: causes.length > 0 ? known : [...known, ...lastErrors(logs, known)],
     logs: histories.flatMap((history) => history.logs.map((log) => logReport(log, history, found))),
     notes: [...new Set(histories.flatMap((history) => notesOf(history, found, platform?.id)))],
-    observation,
+    observation:
+      observation && unsupported ? { ...observation, text: `${unsupported} ${observation.text}` } : observation,
     members: histories.map(({ facts }) => facts),
     running: histories.filter(isRunning),
-    next: nextOf(observation ?? { needs: ["etcd-log"] }, histories, platform?.id, hasDirectory),
+    next: nextStep(observation, given),
     ...(platform && { platform }),
   };
-}
-
-function nextOf(
-  { needs, host, unit }: Pick<Observation, "needs" | "host" | "unit">,
-  histories: readonly History[],
-  platform: Platform | undefined,
-  hasDirectory: boolean,
-): FixStep {
-  const isThere = ({ source, facts }: History): boolean =>
-    host === undefined || source === host || facts.peerUrls?.includes(`//${host}:`) === true;
-  const programs = new Set(histories.filter(isThere).flatMap((history) => [...history.programs]));
-  const logs = histories.flatMap((history) => history.logs);
-  const isExcerpt = logs.reduce((sum, { lines }) => sum + lines, 0) <= EXCERPT_LINES_MAX;
-  const given = { platform, programs, isExcerpt, hasDirectory, host, unit };
-  if (platform !== undefined || !isOpenShift3(logs)) return nextStep(needs, given);
-  // Without a platform, the other needs would get the commands of kubeadm.
-  return programs.has("etcd") ? nextStep(["members"], given) : OPENSHIFT_3_LOGS;
 }
 
 /** Those that the report does not quote elsewhere. */
@@ -129,13 +124,34 @@ function fatalLines(histories: readonly History[], quoted: readonly Evidence[]):
     });
 }
 
+/** A symptom for each, because the text of a report shows one line of a symptom. */
+function lastErrors(logs: readonly MemberLog[], known: readonly Symptom[]): Symptom[] {
+  const seen = new Set(known.map(({ evidence }) => kindOf(evidence[0]!.text)));
+  const errors = logs
+    .flatMap(({ errors = [] }) => errors.toSorted((a, b) => a.line - b.line))
+    .reverse()
+    .sort((a, b) => (b.time ?? 0) - (a.time ?? 0))
+    .filter(({ text }) => !seen.has(kindOf(text)) && seen.add(kindOf(text)));
+  return [...Map.groupBy(errors, ({ program }) => program)].flatMap(([program, own]) =>
+    own.slice(0, LAST_ERRORS_MAX).map(({ count, file, line, text }) => ({
+      id: "last-error",
+      summary: `${PROGRAM_NAMES[program]} logged this among its last errors.`,
+      count,
+      evidence: [{ file, line, text }],
+    })),
+  );
+}
+
 function newClusters(histories: readonly History[], causes: readonly LogCause[]): Symptom[] {
   const starts = histories
     .filter((history) => !isCause("member-data-lost", history, causes))
     .flatMap((history) => newClusterOf(history) ?? []);
   if (starts.length === 0) return [];
   const evidence = starts.slice(0, SYMPTOM_EVIDENCE_MAX).map(evidenceOf);
-  return [{ id: "new-cluster", summary: newClusterSummary(starts[0]!), count: starts.length, evidence }];
+  const { time } = starts[0]!;
+  const when = time === undefined ? "" : ` at ${new Date(time).toISOString().slice(0, 19).replace("T", " ")} UTC`;
+  const summary = `etcd began a new cluster${when}, as it does at its first start. If the cluster is older, the member has lost its data.`;
+  return [{ id: "new-cluster", summary, count: starts.length, evidence }];
 }
 
 function isCause(id: string, history: History, causes: readonly LogCause[]): boolean {
@@ -153,7 +169,7 @@ function evidenceOf({ file, line, text }: Hit): Evidence {
   return { file, line, text };
 }
 
-function causeOf({ id, histories, evidence }: LogCause, platform: Platform | undefined): Cause {
+function causeOf({ id, histories, evidence }: LogCause, given: Given): Cause {
   const members =
     id === "peer-unreachable" || id === "removed-peer" || id === "peer-url-taken"
       ? evidence.map(({ topic }) => topic)
@@ -163,7 +179,7 @@ function causeOf({ id, histories, evidence }: LogCause, platform: Platform | und
     summary: evidence[0]!.message.summary ?? PROBLEMS[id].summary,
     members: [...new Set(members)].filter((member) => member !== ""),
     evidence: evidence.map(evidenceOf),
-    ...adviceFor(id, histories[0]!, evidence, platform),
+    ...adviceOnProduct(adviceFor(id, histories[0]!, evidence, given.platform), given.product),
   };
 }
 
@@ -230,10 +246,6 @@ function notesOf(history: History, causes: readonly LogCause[], platform: Platfo
     notes.push(`The log does not show whether the NOSPACE alarm was disarmed. ${checkAlarms}`);
   if (causes.length === 0 && !history.logsAlarms && endingOf(history) === "serving")
     notes.push(`etcd 3.6 and later can refuse writes with a NOSPACE alarm and log nothing. ${checkAlarms}`);
-  if (causes.length === 0 && endingOf(history) === "signal")
-    notes.push(
-      "If nobody stopped etcd on purpose, read the log of systemd or the kubelet. Failed probes stop it, and so does a cgroup driver of the kubelet that differs from containerd's (SystemdCgroup).",
-    );
   const unknown = unknownPeers(history);
   if (unknown.length > 1)
     notes.push(

@@ -1,6 +1,7 @@
 /** Finds the entry of `messages.ts` for a record. */
 import { type Message, MESSAGES } from "./messages.ts";
 import type { Meaning } from "./problems.ts";
+import { programOf } from "./programs.ts";
 import { structuredMessage } from "./reading/fields.ts";
 import type { LogRecord } from "./reading/records.ts";
 import { withoutPayload } from "./redaction.ts";
@@ -55,7 +56,7 @@ export class Matcher {
       !ABOUT_ETCD.test(text) &&
       !/Etcd/.test(text) &&
       !this.surroundings.isInside("etcd-connection");
-    if (isUnrelated && !program.startsWith("kube")) return undefined;
+    if (isUnrelated && !program.startsWith("kube") && program !== "kernel") return undefined;
     const subject = withoutPayload((text.endsWith("}") && structuredMessage(text)) || text);
     const known = INDEX.entriesIn(subject).find(
       (candidate) => (candidate.outside === true || !isUnrelated) && this.applies(candidate, record),
@@ -73,10 +74,11 @@ export class Matcher {
   }
 
   private applies(candidate: Message, record: LogRecord): boolean {
-    const { afterPanic, after, inside, notInside, generic } = candidate;
+    const { afterPanic, after, inside, notInside, writer, generic } = candidate;
     if (candidate.with?.test(record.text) === false || afterPanic?.test(this.surroundings.panic) === false)
       return false;
     if (after !== undefined && !this.seen.has(after)) return false;
+    if (writer !== undefined && programOf(record) !== writer) return false;
     if (inside !== undefined && !this.surroundings.isInside(inside)) return false;
     if (notInside !== undefined && this.surroundings.isInside(notInside)) return false;
     return generic !== true || this.isEtcd(record);

@@ -1,11 +1,13 @@
 /** Reduces one member's records in one file to a summary of bounded size. */
 import { attributeCrashes } from "./crashes.ts";
 import { type Facts, factsOf, topicOf } from "./facts.ts";
+import type { LoggedError } from "./last-errors.ts";
 import { isFromOutside } from "./match.ts";
 import type { Message } from "./messages.ts";
 import type { Sign } from "./platform.ts";
 import { isEvent, isExitLine, isFatal, type Meaning } from "./problems.ts";
-import type { Program } from "./programs.ts";
+import { componentAt } from "./pod-logs.ts";
+import { type Program, programOf } from "./programs.ts";
 import { clockOf, timeOf } from "./reading/fields.ts";
 import type { LogRecord } from "./reading/records.ts";
 import { evidenceText } from "./redaction.ts";
@@ -23,6 +25,8 @@ export interface Hit {
   readonly message: Message;
   /** A program that uses or watches etcd wrote it. */
   readonly outside: boolean;
+  /** if the record, its prefix or its path shows it */
+  readonly writer?: Program | undefined;
   readonly file: string;
   readonly line: number;
   /** redacted */
@@ -57,14 +61,19 @@ export interface MemberLog {
   /** whose lines its file has */
   readonly programs: ReadonlySet<Program>;
   readonly tallies: readonly Tally[];
+  /** those of its file; only the first log of a file has them */
+  readonly errors?: readonly LoggedError[];
   readonly events: readonly { readonly hit: Hit; readonly count: number }[];
 }
 
 /** Whether it says anything about etcd or a control plane. Among many files, most do not. */
-export function isRecognized({ tallies, programs }: MemberLog): boolean {
-  const isKnownProgram = [...programs].some((program) => program !== "kubernetes");
+export function isRecognized({ file, tallies, programs }: MemberLog): boolean {
+  const isKnownProgram = componentAt(file) !== undefined || [...programs].some((program) => program !== "kubernetes");
   return tallies.some(({ message }) => isKnownProgram || !isExitLine(message.means));
 }
+
+/** A component's log counts even without a known message, because the report quotes its last errors. */
+export const isRelevant = (log: MemberLog): boolean => isRecognized(log) || componentAt(log.file) !== undefined;
 
 interface Occurrence {
   readonly message: Message;
@@ -161,7 +170,13 @@ export class MemberLogBuilder {
       clock: dated && clockOf(dated),
       time: dated && timeOf(dated),
     });
-    return { ...copy, means: message.means, message, outside: isFromOutside(message, record) };
+    return {
+      ...copy,
+      means: message.means,
+      message,
+      outside: isFromOutside(message, record),
+      writer: programOf(record),
+    };
   }
 }
 

@@ -1,13 +1,11 @@
-/** What the logs show if they show no cause: the most telling symptom, and the evidence that would decide. */
-import type { Need } from "../advice/next-step.ts";
+/** What the logs show if they show no cause: the most telling symptom. */
 import { unknownFailure } from "./causes.ts";
-import { CONTROL_PLANE, ETCD_STOPPED, exitText, needsAfter, unitNameOf } from "./exit-verdict.ts";
+import { exitText } from "./exit-verdict.ts";
 import { type Exit, exitsOf } from "./exits.ts";
 import { type History, interval } from "./history.ts";
 import { type Hit, isRecognized, REPEATS } from "./member-log.ts";
-import { isFatal, type Meaning, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
+import { isFatal, type Meaning, PROBLEMS, type SymptomId, SYMPTOM_GROUPS, SYMPTOMS } from "./problems.ts";
 import { isProgram, PROGRAM_NAMES } from "./programs.ts";
-import { isRecent, newClusterOf } from "./restarts.ts";
 
 /** A symptom that lasts recurs sooner. The kubelet's longest back-off is five minutes. */
 const QUIET_MS = 10 * 60_000;
@@ -19,20 +17,16 @@ export interface Observation {
   readonly text: string;
   /** Otherwise the logs show nothing wrong. */
   readonly isSymptom: boolean;
-  /** the evidence that would decide, most useful first */
-  readonly needs: readonly Need[];
-  /** where the evidence is */
+  /** what the text is about, which decides the next step */
+  readonly about?: Meaning;
+  readonly exit?: Exit;
+  /** where to look next */
   readonly host?: string | undefined;
-  /** the unit of systemd that failed */
-  readonly unit?: string | undefined;
 }
 
 type Finder = (history: History) => Observation | undefined;
-type Wording = (hits: readonly Hit[], history: History) => string;
 
-function symptom(text: string, needs: Need | readonly Need[], host?: string): Observation {
-  return { text, isSymptom: true, needs: [needs].flat(), host };
-}
+const symptom = (text: string, about: Meaning, host?: string): Observation => ({ text, isSymptom: true, about, host });
 
 export function endingOf(history: History): "signal" | "exited" | "starting" | "unknown" | "serving" {
   const [started, ready, signal] = [
@@ -76,40 +70,58 @@ function listed(topics: readonly string[]): string {
   return new Intl.ListFormat("en").format([...topics.slice(0, LISTED_MAX), ...more]);
 }
 
-/** A client that uses a loopback address runs on the member's host. */
-function hostOf(history: History, hits: readonly Hit[]): string | undefined {
-  const host = topicsOf(hits)
+function addressOf(hits: readonly Hit[]): string | undefined {
+  return topicsOf(hits)
     .map((topic) => /^(.+):\d+$/.exec(topic)?.[1])
     .find((name) => name !== undefined && !/^(?:127\.|localhost$|\[::1\]|0\.0\.0\.0)/.test(name));
-  return host ?? (/^(?:localhost|$)/.test(history.source) ? undefined : history.source);
 }
 
-function lasting(id: SymptomId, need: Need | readonly Need[], wording: Wording = () => SYMPTOMS[id]): Finder {
-  return (history) => {
-    const hits = lastingHits(history, id);
-    return hits.length === 0 ? undefined : symptom(wording(hits, history), need, hostOf(history, hits));
-  };
+/** A client that uses a loopback address runs on the member's host. */
+function hostOf(history: History, hits: readonly Hit[] = []): string | undefined {
+  return addressOf(hits) ?? (/^(?:localhost|$)/.test(history.source) ? undefined : history.source);
 }
 
-function ending(name: ReturnType<typeof endingOf>, text: string, need: readonly Need[]): Finder {
-  return (history) => (endingOf(history) === name ? symptom(text, need, hostOf(history, [])) : undefined);
+function crashLoop(pods: readonly string[]): string {
+  const [, name, namespace, uid] = pods.map((pod) => /^(.+)_(.+)\((.+)\)$/.exec(pod)).find(Boolean) ?? [];
+  if (name !== undefined) return ` Its log is in /var/log/pods/${namespace}_${name}_${uid}/etcd.`;
+  return pods.length === 0 ? "" : ` That affects ${listed(pods)}.`;
 }
 
-const at = (hits: readonly Hit[]): string => (topicsOf(hits).length === 0 ? "" : ` at ${listed(topicsOf(hits))}`);
+const at = (topics: readonly string[]): string => (topics.length === 0 ? "" : ` at ${listed(topics)}`);
 
-export function newClusterSummary({ time }: Hit): string {
-  const when = time === undefined ? "" : ` at ${new Date(time).toISOString().slice(0, 19).replace("T", " ")} UTC`;
-  return `etcd began a new, empty cluster${when}. Unless that was its first start, the member has lost its data.`;
-}
-
-const newCluster: Finder = (history) => {
-  const start = newClusterOf(history);
-  return start && isRecent(history, start) ? symptom(newClusterSummary(start), "members") : undefined;
+/** For the symptoms whose verdict names what they are about. */
+const WORDINGS: Readonly<Partial<Record<SymptomId, (topics: readonly string[]) => string>>> = {
+  "etcdctl-conflict": (topics) =>
+    `etcdctl did not run, because a flag conflicts with the variable ${listed(topics)}. Unset the variable, or leave the flag out.`,
+  "crash-loop": (topics) => SYMPTOMS["crash-loop"] + crashLoop(topics),
+  "connection-refused": (topics) => `etcd does not listen${at(topics)}: connections are refused.`,
+  "connection-timeout": (topics) =>
+    `etcd cannot be reached${at(topics)}. Its host is down, or a firewall blocks the connections.`,
 };
+
+const ofEtcd = (group: object): Finder[] =>
+  (Object.keys(group) as SymptomId[]).map((id) => (history) => {
+    const hits = lastingHits(history, id);
+    if (hits.length === 0) return undefined;
+    return symptom(WORDINGS[id]?.(topicsOf(hits)) ?? SYMPTOMS[id], id, hostOf(history, hits));
+  });
+
+/** The log's host can be a worker, so only a rule's own topic names a host. */
+const ofControlPlane = (group: object): Finder[] =>
+  (Object.keys(group) as SymptomId[]).map((id) => (history) => {
+    const last = history.last(id);
+    const isFatalLine = lastingExits(history).some(({ lines }) => lines[0].line === last?.line);
+    const lasts = isFatalLine || lastingHits(history, id).length > 0;
+    return lasts ? symptom(SYMPTOMS[id], id, addressOf([last!])) : undefined;
+  });
+
+function ending(name: ReturnType<typeof endingOf>, about: Meaning, text: string): Finder {
+  return (history) => (endingOf(history) === name ? symptom(text, about, hostOf(history)) : undefined);
+}
 
 const unknownError: Finder = (history) => {
   const failure = unknownFailure(history);
-  return failure && symptom(`The log has a fatal error that is not recognized: ${failure.text}`, "data-directory");
+  return failure && symptom(`The log has a fatal error that is not recognized: ${failure.text}`, "fatal-error");
 };
 
 /** Too few elections for the cause `no-quorum`, as in a short excerpt. */
@@ -118,10 +130,8 @@ const openElection: Finder = (history) => {
   if (election === undefined || history.isOver(election)) return undefined;
   const term = /at term \d+/.exec(election.text)?.[0];
   const text = `A member began an election${term === undefined ? "" : ` ${term}`}, and the log shows no leader after it. If that lasts, the member has no quorum: too few of the other members answer.`;
-  return symptom(text, "peer-logs");
+  return symptom(text, "no-quorum");
 };
-
-const PODS: readonly Need[] = ["pod-logs", "kubelet-log", "containers"];
 
 const lastingExits = (history: History): Exit[] => exitsOf(history).filter(({ isOver }) => !isOver);
 
@@ -129,33 +139,14 @@ function exit(leads: (exit: Exit) => boolean): Finder {
   return (history) => {
     const found = lastingExits(history).find(leads);
     if (found === undefined) return undefined;
-    const host = found.program === "kubectl" ? undefined : hostOf(history, []);
-    return { ...symptom(exitText(found), needsAfter(found), host), unit: unitNameOf(found) };
+    const host = found.program === "kubectl" ? undefined : hostOf(history);
+    return { ...symptom(exitText(found), "fatal-line", host), exit: found };
   };
 }
 
 /** A tool reports what it saw of a component, so a symptom of that component says more. */
 const isComponent = (program: string): boolean =>
   isProgram(program) && !["etcd", "kubectl", "kubeadm"].includes(program);
-
-/** The address in these errors can be a load balancer's, and the log's host a worker. */
-function ofControlPlane(id: SymptomId, needs: readonly Need[]): Finder {
-  return (history) => {
-    const isFatalLine = lastingExits(history).some(({ lines }) => lines[0].line === history.last(id)?.line);
-    return isFatalLine || lastingHits(history, id).length > 0 ? symptom(SYMPTOMS[id], needs) : undefined;
-  };
-}
-
-const crashLoop: Wording = (hits) => {
-  const [, name, namespace, uid] =
-    topicsOf(hits)
-      .map((topic) => /^(.+)_(.+)\((.+)\)$/.exec(topic))
-      .find(Boolean) ?? [];
-  if (name !== undefined)
-    return `${SYMPTOMS["crash-loop"]} Its log is in /var/log/pods/${namespace}_${name}_${uid}/etcd.`;
-  const pods = topicsOf(hits);
-  return SYMPTOMS["crash-loop"] + (pods.length === 0 ? "" : ` That affects ${listed(pods)}.`);
-};
 
 /** The endpoints with one of these results, unless a later check has one of the others. */
 function endpoints(history: History, results: readonly Meaning[], others: readonly Meaning[]): string[] {
@@ -179,92 +170,34 @@ const endpointCheck: Finder = (history) => {
       ? "etcd is down or has no quorum, or etcdctl has a wrong URL or certificate."
       : "The output does not show whether the others have a quorum.";
   const host = hostOf(history, [history.last("endpoint-unhealthy", failed[0])!]);
-  return symptom(`${subject} failed etcdctl's check: ${listed(failed)}. ${quorum}`, "etcd-log", host);
+  return symptom(`${subject} failed etcdctl's check: ${listed(failed)}. ${quorum}`, "endpoint-unhealthy", host);
 };
 
 const severalLeaders: Finder = (history) => {
   const leaders = endpoints(history, ["endpoint-leads"], ["endpoint-answered", "endpoint-unhealthy"]);
   const text = `Several endpoints report that they are the leader: ${listed(leaders)}. Unless they are addresses of one member, they belong to separate clusters.`;
-  return leaders.length > 1 ? symptom(text, "members") : undefined;
+  return leaders.length > 1 ? symptom(text, "endpoint-leads") : undefined;
 };
 
 /** The first that applies to any log is reported. */
 const FINDERS: readonly Finder[] = [
   exit(({ program, failedStep }) => isProgram(program) && failedStep !== undefined),
   unknownError,
-  ofControlPlane("sqlite-error", ["sqlite-files"]),
-  ofControlPlane("kubelet-without-credentials", ["kubelet-certificate", "certificates"]),
+  ...ofControlPlane(SYMPTOM_GROUPS.reasons),
   exit(({ program, hasReason }) => isComponent(program) && hasReason),
-  ending("signal", PROBLEMS["stopped-by-signal"].summary, ["kubelet-log"]),
-  newCluster,
-  lasting(
-    "etcdctl-conflict",
-    "own-error",
-    (hits) =>
-      `etcdctl did not run, because a flag conflicts with the variable ${listed(topicsOf(hits))}. Unset the variable, or leave the flag out.`,
-  ),
-  lasting("crash-loop", ETCD_STOPPED, crashLoop),
-  lasting("data-directory-not-empty", "data-directory"),
-  lasting("member-exists", "members"),
-  lasting("reconfiguration-refused", "members"),
-  lasting("member-unstarted", "etcd-log"),
-  lasting("join-timeout", "etcd-log"),
-  lasting("authentication-refused", "own-error"),
-  lasting("api-not-found", "own-error"),
-  lasting("request-too-large", "own-error"),
+  ending("signal", "stopped-by-signal", PROBLEMS["stopped-by-signal"].summary),
   severalLeaders,
   endpointCheck,
-  lasting("disaster-recovery-off", ["peer-logs", "etcd-log"]),
-  lasting("cluster-not-responding", ["peer-logs", "etcd-log"]),
-  lasting("waiting-to-join", "etcd-log"),
-  ending("exited", "etcd exited or is unhealthy, but the log does not say why.", ETCD_STOPPED),
-  lasting("learner-behind", "members"),
-  ending("starting", "The log ends before etcd served clients.", ["etcd-log"]),
-  lasting("connection-refused", "etcd-log", (hits) => `etcd does not listen${at(hits)}: connections are refused.`),
-  lasting(
-    "connection-timeout",
-    ["ports", "etcd-log"],
-    (hits) => `etcd cannot be reached${at(hits)}. Its host is down, or a firewall blocks the connections.`,
-  ),
+  ...ofEtcd(SYMPTOM_GROUPS.etcdFails),
+  ending("exited", "process-exited", "etcd exited or is unhealthy. No cause was recognized."),
+  ending("starting", "process-started", "The log ends before etcd served clients."),
   openElection,
-  lasting("no-leader", "members"),
-  lasting("cluster-check-failed", "members"),
-  lasting("members-down", "members"),
-  lasting("database-large", "alarms"),
-  lasting("frequent-elections", "disk-latency"),
-  lasting("unknown-peer", "members"),
-  lasting("large-response", "disk-latency"),
-  lasting("slow-request", "disk-latency"),
-  lasting("slow-read-index", "members"),
-  lasting("probe-failed", "etcd-log"),
-  lasting("health-check-failed", "etcd-log"),
-  lasting("api-server-without-etcd", "etcd-log"),
-  lasting("client-error", "etcd-log"),
-  lasting("api-server-timeout", "etcd-log"),
-  lasting("peer-disconnected", "members"),
-  lasting("database-fragmented", "alarms"),
+  ...ofEtcd(SYMPTOM_GROUPS.etcdIsUnavailable),
   exit(({ program, lines }) => isComponent(program) && lines[0].means === "unit-failed"),
-  ofControlPlane("node-disk-full", ["disk-space", ...CONTROL_PLANE]),
-  ofControlPlane("sandbox-failed", ["runtime-log", "runtime-status"]),
-  ofControlPlane("component-crash-loop", PODS),
-  ofControlPlane("preflight-failed", ["own-error"]),
-  ofControlPlane("join-failed-at-server", ["join-token"]),
-  ofControlPlane("server-unreachable", ["join-address"]),
-  ofControlPlane("api-server-untrusted", ["kubeconfig"]),
-  ofControlPlane("api-server-unauthorized", ["certificates"]),
-  ofControlPlane("kubelet-down", ["kubelet-log", ...CONTROL_PLANE]),
-  ofControlPlane("control-plane-timeout", CONTROL_PLANE),
-  ofControlPlane("lease-lost", ["pod-logs", "disk-latency"]),
-  ofControlPlane("api-server-refused", CONTROL_PLANE),
-  ofControlPlane("api-server-unreachable", CONTROL_PLANE),
-  ofControlPlane("api-server-not-ready", PODS),
-  ofControlPlane("server-waiting", CONTROL_PLANE),
-  ofControlPlane("talos-waiting", CONTROL_PLANE),
-  ofControlPlane("kubeconfig-missing", ["kubeconfig"]),
-  ofControlPlane("pod-network-not-ready", ["network-pods"]),
-  lasting("other-program-crashed", "own-error"),
+  ...ofControlPlane(SYMPTOM_GROUPS.componentFails),
+  ...ofEtcd(SYMPTOM_GROUPS.etcdIsDegraded),
+  ...ofControlPlane(SYMPTOM_GROUPS.componentWaits),
   exit(() => true),
-  lasting("connection-closed", "etcd-log"),
 ];
 
 export function observe(histories: readonly History[]): Observation {
@@ -273,17 +206,13 @@ export function observe(histories: readonly History[]): Observation {
     const found = withHits.map(find).find((one) => one !== undefined);
     if (found !== undefined) return withFatalLine(found, withHits);
   }
-  const nothing = (text: string, ...needs: Need[]): Observation => ({ text, isSymptom: false, needs });
+  const nothing = (text: string): Observation => ({ text, isSymptom: false });
   const recognized = histories.filter(({ logs }) => logs.some(isRecognized));
   const members = recognized.filter(({ isMember }) => isMember);
   if (members.length > 0 && members.every((history) => endingOf(history) === "serving"))
-    return nothing(
-      "etcd started and served clients, and no known failure lasts to the end of the log.",
-      "control-plane-logs",
-      "alarms",
-    );
+    return nothing("etcd started and served clients, and no known failure lasts to the end of the log.");
   if (members.length === 0 && recognized.some(hasHealthyEndpoint))
-    return nothing("Every endpoint that etcdctl checked is healthy.", "control-plane-logs", "alarms");
+    return nothing("Every endpoint that etcdctl checked is healthy.");
   const component = histories
     .flatMap(({ programs }) => [...programs])
     .find((one) => one !== "etcd" && one !== "kubernetes");
@@ -293,7 +222,7 @@ export function observe(histories: readonly History[]): Observation {
       : recognized.length === 0
         ? "No line of the text is a known message of etcd or of a control plane."
         : "The log has no known failure that lasts, but does not show that etcd is healthy either.";
-  return nothing(text, "control-plane-logs", "etcd-log");
+  return nothing(text);
 }
 
 function withFatalLine(observation: Observation, histories: readonly History[]): Observation {

@@ -1,9 +1,9 @@
 /** What people have instead of etcd's own log. A symptom is given as the beginning of the verdict. */
 import { expect, it } from "vitest";
 import type { Platform } from "../../../contract/diagnosis/platforms.ts";
-import { evidenceStep, type Need } from "../../procedures/index.ts";
+import { evidenceStep } from "../../procedures/index.ts";
 import { diagnose } from "../diagnose.ts";
-import { at, causesOf, idsOf, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
+import { at, causesOf, examines, idsOf, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
 
 it.each<[string, string, Platform?]>([
   ["apiserver-sees-expired-certificate", "certificate-expired"],
@@ -31,34 +31,30 @@ it.each<[string, string, Platform?]>([
   expect([report.causes[0]?.id, report.platform?.id, report.next]).toEqual([id, platform, undefined]);
 });
 
-it.each<[string, RegExp, [Need, Platform | undefined, string | undefined]?]>([
+it.each<[string, RegExp, string?]>([
   [
     "patroni-all-endpoints-refuse",
     /^etcd does not listen at 192.0.2.41:2379 and 192.0.2.42:2379/,
-    ["etcd-log", undefined, "192.0.2.41"],
+    examines("192.0.2.41"),
   ],
-  ["containerd-bolt-panic", /^The container runtime ended with an error that is not etcd's: panic: assertion/],
+  ["containerd-bolt-panic", /^The container runtime's own database is corrupt, and not etcd's: panic: assertion/],
   ["etcdctl-own-flag-conflict", /^etcdctl did not run.* ETCDCTL_ENDPOINTS/],
   ["sigterm-once", /^etcd did not crash: another program stopped it/],
-  ["sustained-slow-requests", /^Requests were slow/, ["disk-latency", "compose", "store-etcd"]],
-  [
-    "etcdctl-health-one-down",
-    /^1 of 3 endpoints .*192.0.2.93:2379. The cluster has a quorum/,
-    ["etcd-log", undefined, "192.0.2.93"],
-  ],
+  ["sustained-slow-requests", /^Requests were slow/, evidenceStep("disk-latency", "compose", "store-etcd").command],
+  ["etcdctl-health-one-down", /^1 of 3 endpoints .*192.0.2.93:2379. The cluster has a quorum/, examines("192.0.2.93")],
   [
     "kubeadm/kubelet-crash-loop",
     /^The kubelet keeps restarting etcd.* \/var\/log\/pods\/kube-system_etcd-cp3_090a/,
-    ["etcd-log", "kubeadm", "cp3"],
+    examines("cp3"),
   ],
-  ["kubeadm/kubelet-no-quorum", /^Requests to the API server time out/, ["etcd-log", "kubeadm", "cp2"]],
-  ["kubeadm/apiserver-election", /^A member had no leader/, ["members", undefined, undefined]],
-])("%s shows only a symptom", async (name, verdict, need = undefined) => {
+  ["kubeadm/kubelet-no-quorum", /^Requests to the API server time out/, examines("cp2")],
+  ["kubeadm/apiserver-election", /^A member had no leader/, examines()],
+])("%s shows only a symptom", async (name, verdict, command = undefined) => {
   const report = await reportOf(sample(name));
-  expect([report.causes, report.verdict, report.next]).toEqual([
+  expect([report.causes, report.verdict, report.next!.command]).toEqual([
     [],
     expect.stringMatching(verdict),
-    need === undefined ? expect.anything() : evidenceStep(...need),
+    command ?? expect.anything(),
   ]);
 });
 

@@ -5,7 +5,7 @@ import { withoutPayload } from "./redaction.ts";
 
 /** Bitnami's chart needs both of its signs. "other" is a product for which no platform's commands are right. */
 type Subject = Platform | Hint;
-type Hint = "bitnami-image" | "headless-service" | "k3s-or-rke2" | "openshift-3" | "other";
+type Hint = "bitnami-image" | "headless-service" | "k3s-or-rke2" | "openshift-3" | "microk8s" | "dqlite" | "other";
 
 export interface Sign {
   readonly of: Subject;
@@ -38,6 +38,11 @@ const SIGNS: readonly Sign[] = [
     /reconcile with temporary etcd|etcd cluster join failed|not a member of the etcd cluster|to etcd cluster \[|encrypted with different token|newer than datastore|critical configuration value|token CA hash/,
     "",
   ),
+  // Both are built with K3s's forks of etcd and containerd.
+  sign("k3s-or-rke2", /\d\.\d{1,3}-k3s\d|k3s-io\/(?:etcd|containerd)|starting kubernetes: preparing server/, ""),
+  sign("k3s", /starting kubernetes: .{0,200}(?:raft_start\(\)|dqlite)/, "an error of K3s's dqlite"),
+  sign("dqlite", /\braft_start\(\)|\b(?:k8s|go)-dqlite|\bdqlite (?:leader|node)/, ""),
+  sign("microk8s", /snap[./]microk8s\b|\bmicrok8s\.daemon-|(?:^|[$#] |sudo )microk8s[. ][a-z]/, ""),
   path("k0s", "/var/lib/k0s"),
   service("k0s", "k0s", "k0scontroller"),
   sign("k0s", /^(?:time="|[A-Z]{4}\[)[\d: -]{19}["\]].{1,4000} component=(?:etcd|kube-apiserver)\b/, "the log of k0s"),
@@ -99,7 +104,7 @@ const SIGNS: readonly Sign[] = [
   ),
   sign("kubeadm", /\/etc\/kubernetes\/bootstrap-kubelet\.conf|\b10-kubeadm\.conf/, "the kubelet's files of kubeadm"),
   sign("openshift-3", /\bopenshift v3\.\d|\/etc\/origin\/(?:master|node)\/|[_/]master-(?:etcd|api|controllers)-/, ""),
-  sign("other", /\/var\/lib\/minikube\/|\/var\/snap\/|\/etc\/ssl\/etcd\/ssl\/|k3s-io\/etcd/, ""),
+  sign("other", /\/var\/lib\/minikube\/|\/var\/snap\/|\/etc\/ssl\/etcd\/ssl\//, ""),
 ];
 
 const ANY_SIGN = new RegExp(SIGNS.map(({ pattern }) => pattern.source).join("|"));
@@ -141,14 +146,25 @@ export function detectPlatform(logs: readonly Source[]): DetectedPlatform | unde
     candidates.set("bitnami", "Bitnami's image and a headless service");
   for (const { of, from } of found) if (isPlatform(of) && !candidates.has(of)) candidates.set(of, from);
   // Others have such a static pod too, and an external etcd under systemd has kubeadm's certificates.
-  if ((candidates.size > 1 && !candidates.has("bitnami")) || has("other") || has("bitnami-image") || has("k3s-or-rke2"))
-    candidates.delete("kubeadm");
+  const isAnother = (["other", "microk8s", "bitnami-image", "k3s-or-rke2"] as const).some(has);
+  if ((candidates.size > 1 && !candidates.has("bitnami")) || isAnother) candidates.delete("kubeadm");
   const [only] = candidates;
   return only === undefined || candidates.size > 1 ? undefined : { id: only[0], from: only[1] };
 }
 
-export const isOpenShift3 = (logs: readonly Source[]): boolean =>
-  logs.flatMap(signsOf).some(({ of }) => of === "openshift-3");
+/** What the input shows of a product whose commands are not those of its platform, or of an unknown platform. */
+export type Product = "microk8s" | "dqlite" | "openshift-3" | "k3s-or-rke2";
+
+export const UNSUPPORTED: Readonly<Partial<Record<Product, string>>> = {
+  microk8s: "MicroK8s is not supported.",
+  dqlite: "dqlite is not supported.",
+};
+
+export function productOf(logs: readonly Source[], platform: Platform | undefined): Product | undefined {
+  const seen = new Set(logs.flatMap(signsOf).map(({ of }) => of));
+  if (platform !== undefined) return platform === "k3s" && seen.has("dqlite") ? "dqlite" : undefined;
+  return (["microk8s", "dqlite", "openshift-3", "k3s-or-rke2"] as const).find((product) => seen.has(product));
+}
 
 /** For logs without a platform: the sentence that asks for one, if etcd's own tools are probably the wrong ones. */
 export function platformQuestion(logs: readonly Source[]): string | undefined {

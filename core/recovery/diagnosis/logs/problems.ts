@@ -126,6 +126,10 @@ export const PROBLEMS = {
   }),
   "swap-enabled": outside("The kubelet does not start, because swap is on.", UNTIL_STARTED),
   "runtime-unavailable": outside("The container runtime does not answer, so no pod starts.", UNTIL_STARTED),
+  "component-certificate-unreadable": outside(
+    "A component of the control plane cannot load a certificate or its key.",
+    UNTIL_STARTED,
+  ),
   "peer-url-taken": {
     summary: "The server cannot join, because an old member of the cluster has its peer URL.",
     endedBy: ["started-empty", "ready"],
@@ -153,9 +157,17 @@ export const PROBLEMS = {
     endedBy: ["leader-elected", "ready"],
     quietMs: 30 * MINUTE,
   },
+  // etcd can be the process that uses the memory.
+  "host-out-of-memory": {
+    summary: "The host is out of memory, so the kernel kills processes.",
+    isOutside: true,
+    ...UNTIL_STARTED,
+    ...RECURS,
+  },
   "api-certificate-expired": outside("The API server's certificate has expired.", RECURS),
   "secrets-undecryptable": outside("The API server lacks the key or the provider that encrypted its Secrets.", RECURS),
-  "manifest-invalid": outside("The kubelet cannot read the manifest of a static pod.", RECURS),
+  // The kubelet reads its manifests every 20 seconds.
+  "manifest-invalid": outside("The kubelet cannot read the manifest of a static pod.", { quietMs: 2 * MINUTE }),
   "control-plane-image-unavailable": outside("The kubelet cannot pull an image that the control plane needs.", RECURS),
   "node-password-rejected": outside("K3s or RKE2 rejects the node, because another node has had its name.", RECURS),
   "removed-peer": connection(
@@ -193,80 +205,111 @@ export const PROBLEMS = {
   "api-service-unavailable": outside("An APIService is unavailable, so namespaces cannot be deleted.", RECURS),
 } as const satisfies Record<string, Problem>;
 
+/** The symptoms that can be a verdict, the most telling first. */
+export const SYMPTOM_GROUPS = {
+  /** These explain why a component exits. */
+  reasons: {
+    "sqlite-error": "The datastore is SQLite, which is locked or damaged. The problem is not in etcd.",
+    "dqlite-error":
+      "The datastore is dqlite, which does not start or has a damaged Raft segment. The problem is not in etcd.",
+    "kubelet-without-credentials":
+      "The kubelet exits, because it has no valid client certificate. The problem is not in etcd.",
+  },
+  /** etcd does not start or join, or refuses a request. */
+  etcdFails: {
+    "etcdctl-conflict": "etcdctl did not run, because one of its flags is also set as a variable.",
+    "crash-loop": "The kubelet keeps restarting etcd, whose container exits (CrashLoopBackOff).",
+    "data-directory-not-empty":
+      "kubeadm refuses to set up etcd, because its data directory is not empty. Keep a copy: it may have a cluster's data.",
+    "member-exists":
+      "The cluster already lists a member with this peer URL, such as one from an earlier attempt to join.",
+    "reconfiguration-refused": "A membership change was refused, because too few members are healthy.",
+    "member-unstarted": "A member was added to the cluster, but has never started.",
+    "join-timeout": "kubeadm added a member to etcd, but the cluster did not become available with it.",
+    "authentication-refused": "etcd has authentication enabled, and refused a client's credentials or permissions.",
+    "api-not-found":
+      "The server at the client's URL does not serve etcd's v3 API over HTTP. Check the port, and etcd's enable-grpc-gateway.",
+    "request-too-large": "etcd refused a request that is larger than its --max-request-bytes.",
+    "disaster-recovery-off":
+      "Bitnami's start script found too few healthy members, and restored no snapshot, because disaster recovery is off. That does not show that data is lost. Do not turn it on now: a pod that starts would delete its data, and restore an old snapshot.",
+    "cluster-not-responding": "Bitnami's start script found no healthy member of the cluster.",
+    "waiting-to-join":
+      "Talos has not started etcd: the node waits to join a cluster. Either the cluster was never bootstrapped, or the node does not reach it.",
+    "learner-behind": "A new member is still a learner. That is normal for a few seconds after it joins.",
+  },
+  /** The other components then fail too. */
+  etcdIsUnavailable: {
+    "connection-refused": "etcd refused connections, so it was not listening at that address.",
+    "connection-timeout": "Connections to etcd timed out, or had no route.",
+    "no-leader": "A member had no leader. That is normal during an election; if it lasts, the member has no quorum.",
+    "cluster-check-failed": "kubeadm's check of the etcd cluster failed.",
+    "members-down": "An alert reports that members are down. It also fires if only their metrics cannot be scraped.",
+    "probe-failed": "etcd fails the kubelet's probes.",
+    "health-check-failed": "k0s reports that etcd fails its health check. That is normal only while etcd starts.",
+    "api-server-without-etcd": "The API server cannot use etcd.",
+  },
+  componentFails: {
+    "node-disk-full": "A component other than etcd reports that a disk is full.",
+    "sandbox-failed": "The container runtime cannot create the pods of the control plane. The problem is not in etcd.",
+    "component-crash-loop": "The kubelet keeps restarting a component of the control plane other than etcd.",
+    "preflight-failed": "A preflight check of kubeadm failed. The problem is not in etcd.",
+    "join-failed-at-server": "kubeadm cannot join: its token is not valid, or it does not reach the API server.",
+    "server-not-ready":
+      "The server that K3s or RKE2 joins answers 503: it runs, but is not ready, as when its etcd has no quorum. If all servers were stopped, it may wait for the servers that wait for it.",
+    "server-unreachable": "K3s or RKE2 does not reach the server that it joins.",
+    "api-server-untrusted":
+      "A client rejects the API server's certificate: its kubeconfig is from another cluster, or has an address that the certificate lacks. The problem is not in etcd.",
+    "api-server-unauthorized":
+      "The API server rejects a client's credentials, as it does when a certificate has expired. The problem is not in etcd.",
+    "kubelet-down": "The kubelet does not run, or does not report its node as ready.",
+    "control-plane-timeout": "kubeadm waited in vain for the kubelet to start the control plane.",
+  },
+  /** Working clusters log these too. */
+  etcdIsDegraded: {
+    "database-large": "An alert reports that the database is near its quota, at which etcd refuses writes.",
+    "frequent-elections": "An alert reports frequent leader changes. A slow disk, CPU or network can cause them.",
+    "unknown-peer":
+      "The member refused a peer that is not in its own member list. Either that list is out of date, or the peer belongs to another cluster.",
+    "large-response":
+      "Requests with responses of a megabyte or more were slow. Look for a client that lists many keys.",
+    "slow-request": "Requests were slow. The disk, the CPU, the network or expensive requests can cause that.",
+    "slow-read-index": "Reads waited for a leader or a quorum that was slow or absent.",
+    "client-error": "A client's requests to etcd failed. The reason is in the logs of the members.",
+    "api-server-timeout": "Requests to the API server time out, as they do when etcd is slow or has no quorum.",
+    "peer-disconnected": "A peer was slow or disconnected.",
+    "database-fragmented": "An alert reports that most of the database file is unused, which defragmentation frees.",
+  },
+  componentWaits: {
+    "lease-lost": "A component lost its leader election, as it does when the API server or etcd is slow or down.",
+    "api-server-refused": "The API server does not listen: connections to it are refused. No cause was recognized.",
+    "api-server-unreachable":
+      "The API server does not answer. It is down or overloaded, or its address, its load balancer or the network is at fault.",
+    "api-server-not-ready": "The API server runs, but is not ready.",
+    "server-waiting": "K3s or RKE2 waits for its control plane to start.",
+    "talos-waiting": "Talos waits for a service or a component of the control plane.",
+    "kubeconfig-missing": "kubectl has no kubeconfig, so it tried localhost:8080. The problem is not in etcd.",
+    "pod-network-not-ready": "The kubelet has no pod network, so its node is not ready. The problem is not in etcd.",
+    "other-program-crashed": "A program crashed, but its stack shows that it is not etcd.",
+  },
+} as const;
+
 export const SYMPTOMS = {
   "fatal-error": "etcd exited with an error.",
   "process-exited": "The service exited or failed its health check.",
   "server-exited": "The program that runs etcd exited with an error.",
-  "new-cluster": "etcd began a new, empty cluster.",
-  "crash-loop": "The kubelet keeps restarting etcd, whose container exits (CrashLoopBackOff).",
-  "probe-failed": "etcd fails the kubelet's probes.",
-  "waiting-to-join":
-    "Talos has not started etcd: the node waits to join a cluster. Either the cluster was never bootstrapped, or the node does not reach it.",
   "endpoint-unhealthy": "An endpoint failed etcdctl's check.",
-  "connection-refused": "etcd refused connections, so it was not listening at that address.",
-  "connection-timeout": "Connections to etcd timed out, or had no route.",
-  "no-leader": "A member had no leader. That is normal during an election; if it lasts, the member has no quorum.",
-  "learner-behind": "A new member is still a learner. That is normal for a few seconds after it joins.",
-  "member-exists":
-    "The cluster already lists a member with this peer URL, such as one from an earlier attempt to join.",
-  "member-unstarted": "A member was added to the cluster, but has never started.",
-  "join-timeout": "kubeadm added a member to etcd, but the cluster did not become available with it.",
-  "cluster-check-failed": "kubeadm's check of the etcd cluster failed.",
-  "data-directory-not-empty":
-    "kubeadm refuses to set up etcd, because its data directory is not empty. Keep a copy: it may have a cluster's data.",
-  "cluster-not-responding": "Bitnami's start script found no healthy member of the cluster.",
-  "disaster-recovery-off":
-    "Bitnami's start script found too few healthy members, and restored no snapshot, because disaster recovery is off. That does not show that data is lost. Do not turn it on now: a pod that starts would delete its data, and restore an old snapshot.",
-  "health-check-failed": "k0s reports that etcd fails its health check. That is normal only while etcd starts.",
-  "authentication-refused": "etcd has authentication enabled, and refused a client's credentials or permissions.",
-  "api-not-found":
-    "The server at the client's URL does not serve etcd's v3 API over HTTP. Check the port, and etcd's enable-grpc-gateway.",
-  "request-too-large": "etcd refused a request that is larger than its --max-request-bytes.",
-  "api-server-without-etcd": "The API server cannot use etcd.",
-  "api-server-timeout": "Requests to the API server time out, as they do when etcd is slow or has no quorum.",
-  "members-down": "An alert reports that members are down. It also fires if only their metrics cannot be scraped.",
-  "database-large": "An alert reports that the database is near its quota, at which etcd refuses writes.",
-  "database-fragmented": "An alert reports that most of the database file is unused, which defragmentation frees.",
-  "frequent-elections": "An alert reports frequent leader changes. A slow disk, CPU or network can cause them.",
-  "etcdctl-conflict": "etcdctl did not run, because one of its flags is also set as a variable.",
-  "other-program-crashed": "A program crashed, but its stack shows that it is not etcd.",
-  "large-response": "Requests with responses of a megabyte or more were slow. Look for a client that lists many keys.",
-  "slow-request": "Requests were slow. The disk, the CPU, the network or expensive requests can cause that.",
-  "slow-read-index": "Reads waited for a leader or a quorum that was slow or absent.",
+  ...SYMPTOM_GROUPS.reasons,
+  ...SYMPTOM_GROUPS.etcdFails,
+  ...SYMPTOM_GROUPS.etcdIsUnavailable,
+  ...SYMPTOM_GROUPS.componentFails,
+  ...SYMPTOM_GROUPS.etcdIsDegraded,
+  ...SYMPTOM_GROUPS.componentWaits,
+  "new-cluster": "etcd began a new, empty cluster.",
   "leader-lost": "The member lost its leader.",
-  "peer-disconnected": "A peer was slow or disconnected.",
-  "unknown-peer":
-    "The member refused a peer that is not in its own member list. Either that list is out of date, or the peer belongs to another cluster.",
-  "reconfiguration-refused": "A membership change was refused, because too few members are healthy.",
   "connection-closed": "Connections ended during the TLS handshake. With EOF, that is usually a port probe.",
-  "client-error": "A client's requests to etcd failed. The reason is in the logs of the members.",
   "wal-repaired": "etcd dropped an incomplete last record of its WAL, which is harmless.",
   "forced-new-cluster":
     "etcd ran with --force-new-cluster. If you set it, remove it: each restart drops the other members.",
-  "component-crash-loop": "The kubelet keeps restarting a component of the control plane other than etcd.",
-  "kubeconfig-missing": "kubectl has no kubeconfig, so it tried localhost:8080. The problem is not in etcd.",
-  "kubelet-without-credentials":
-    "The kubelet exits, because it has no valid client certificate. The problem is not in etcd.",
-  "node-disk-full": "A component other than etcd reports that a disk is full.",
-  "sandbox-failed": "The container runtime cannot create the pods of the control plane. The problem is not in etcd.",
-  "join-failed-at-server": "kubeadm cannot join: its token is not valid, or it does not reach the API server.",
-  "server-unreachable": "K3s or RKE2 does not reach the server that it joins.",
-  "api-server-untrusted":
-    "A client rejects the API server's certificate: its kubeconfig is from another cluster, or has an address that the certificate lacks. The problem is not in etcd.",
-  "api-server-unauthorized":
-    "The API server rejects a client's credentials, as it does when a certificate has expired. The problem is not in etcd.",
-  "kubelet-down": "The kubelet does not run, or does not report its node as ready.",
-  "control-plane-timeout": "kubeadm waited in vain for the kubelet to start the control plane.",
-  "preflight-failed": "A preflight check of kubeadm failed. The problem is not in etcd.",
-  "lease-lost": "A component lost its leader election, as it does when the API server or etcd is slow or down.",
-  "api-server-refused": "The API server does not listen: connections to it are refused. The input does not show why.",
-  "api-server-unreachable":
-    "The API server does not answer. It is down or overloaded, or its address, its load balancer or the network is at fault.",
-  "api-server-not-ready": "The API server runs, but is not ready.",
-  "server-waiting": "K3s or RKE2 waits for its control plane to start.",
-  "sqlite-error": "The datastore is SQLite, which is locked or damaged. The problem is not in etcd.",
-  "talos-waiting": "Talos waits for a service or a component of the control plane.",
-  "pod-network-not-ready": "The kubelet has no pod network, so its node is not ready. The problem is not in etcd.",
 } as const;
 
 export type ProblemId = keyof typeof PROBLEMS;

@@ -1,4 +1,4 @@
-/** Which program wrote a record. The next step depends on it, and must not fetch the same log again. */
+/** Which program wrote a record. */
 import type { LogRecord } from "./reading/records.ts";
 
 /** Each name can begin a sentence. "kubernetes" is any other text about a cluster. */
@@ -64,7 +64,7 @@ const TEXTS: readonly (readonly [Program, RegExp])[] = [
     "kubelet",
     anyOf(
       klog(String.raw`kubelet\w{0,20}|pod_workers|kuberuntime_\w{1,16}|eviction_manager|status_manager|bootstrap`),
-      "failed to run Kubelet|failed to (?:load|validate|construct) kubelet |Kubelet version",
+      'failed to run Kubelet|failed to (?:load|validate|construct) kubelet |Kubelet version|\\] "?Started kubelet',
     ),
   ],
   [
@@ -72,10 +72,14 @@ const TEXTS: readonly (readonly [Program, RegExp])[] = [
     anyOf(
       klog(String.raw`cacher|authentication|instance|storage_\w{1,16}|available_controller|genericapiserver|hooks`),
       String.raw`external host was not specified|grpc: addrConn\.createTransport .{0,200}:2379`,
+      String.raw`error creating storage factory|Serving securely on \S{0,64}:1?644[34]$`,
     ),
   ],
-  ["controller-manager", anyOf(klog("controllermanager"), 'kube-system/kube-controller-manager[:" ]')],
-  ["scheduler", /kube-system\/kube-scheduler[:" ]/],
+  [
+    "controller-manager",
+    anyOf(klog("controllermanager"), 'kube-system/kube-controller-manager[:" ]', "securely on .{0,64}:10257$"),
+  ],
+  ["scheduler", /kube-system\/kube-scheduler[:" ]|securely on .{0,64}:10259$/],
   ["runtime", /^\S{0,64}github\.com\/(?:containerd\/containerd|cri-o\/)|msg="starting containerd"|^containerd: /],
   ["kubernetes", /kube|k8s|control.plane|:6443\b|^[IWEF]\d{4} /i],
 ];

@@ -1,10 +1,12 @@
 /** Reads one file as a stream, and separates the members whose lines it has. */
 import type { Chunks } from "../../etcd-files/index.ts";
 import { factOf } from "./facts.ts";
+import { LastErrors } from "./last-errors.ts";
 import { Matcher } from "./match.ts";
 import { isRecognized, type MemberLog, MemberLogBuilder } from "./member-log.ts";
 import type { Message } from "./messages.ts";
 import { type Sign, SignReader } from "./platform.ts";
+import { componentAt } from "./pod-logs.ts";
 import { type Program, programOf } from "./programs.ts";
 import { type ReadingContext, readRecords } from "./reading/index.ts";
 import { type LogRecord, RecordReader } from "./reading/records.ts";
@@ -32,8 +34,9 @@ export async function readLog(
 ): Promise<{ logs: MemberLog[]; notes: string[] }> {
   const members = new Members(file);
   const platform = new SignReader();
+  const program = componentAt(file);
   const records = new RecordReader(
-    (record) => members.add(record),
+    (record) => members.add(program === undefined || record.program !== "" ? record : { ...record, program }),
     (line) => platform.add(line),
   );
   const { problems, format } = await readRecords(chunks, encoding, records, context);
@@ -58,6 +61,7 @@ class Members {
   private records = 0;
   private readonly programs = new Set<Program>();
   private readonly fatalLines = new FatalLines();
+  private readonly errors = new LastErrors();
 
   constructor(private readonly file: string) {}
 
@@ -78,6 +82,7 @@ class Members {
       if (member !== undefined) add(member);
       else if (this.unassigned.push(add) > UNASSIGNED_MAX) this.unassigned.shift();
     }
+    this.errors.add(record);
     const program = this.records++ < IDENTIFIED_MAX ? programOf(record) : undefined;
     if (program !== undefined) this.programs.add(program);
     if (member === undefined) this.unassignedLines += record.lines;
@@ -88,7 +93,8 @@ class Members {
     const first = this.members[0] ?? this.create("")!;
     first.log.lines += this.unassignedLines;
     for (const add of this.unassigned) add(first);
-    return this.members.map(({ log }) => log.finish(signs, this.programs));
+    const logs = this.members.map(({ log }) => log.finish(signs, this.programs));
+    return logs.with(0, { ...logs[0]!, errors: this.errors.finish(this.file) });
   }
 
   /** In logs that were pasted one after the other, only names and IDs show where the next member begins. */

@@ -123,9 +123,11 @@ it("joins a container's logs without IDs, but not those of different containers"
   expect(idsOf(await ofFiles({ "other/0.log": older, "etcd/1.log": AFTER }))).toEqual(["slow-disk"]);
 });
 
-it("does not reassure about a new cluster whose earlier life is not in the input", async () => {
-  expect((await reportOf(AFTER)).verdict).toBe(
-    "etcd began a new, empty cluster at 2027-01-01 21:15:00 UTC. Unless that was its first start, the member has lost its data.",
+it("reports a first start only as a symptom, which says what it means for an older cluster", async () => {
+  const { verdict, symptoms } = await reportOf(AFTER);
+  expect(verdict).toMatch(/^No cause found/);
+  expect(symptoms.find(({ id }) => id === "new-cluster")!.summary).toBe(
+    "etcd began a new cluster at 2027-01-01 21:15:00 UTC, as it does at its first start. If the cluster is older, the member has lost its data.",
   );
 });
 

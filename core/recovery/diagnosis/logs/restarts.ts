@@ -73,7 +73,7 @@ export function newClusterOf(history: History): Hit | undefined {
   return start !== undefined && firstElection(history, start) !== undefined ? start : undefined;
 }
 
-export function isRecent(history: History, start: Hit): boolean {
+function isRecent(history: History, start: Hit): boolean {
   return !(interval(start, history.end) > ACCEPTED_MS);
 }
 

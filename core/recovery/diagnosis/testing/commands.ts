@@ -11,7 +11,7 @@ const OWNERS: readonly (readonly [RegExp, readonly Platform[]])[] = [
   [/(?:systemctl (?:stop|start --no-block)|journalctl -u) etcd/, ["systemd"]],
   [/(?:journalctl -u|systemctl \w+) kubelet/, ["kubeadm", "systemd", "openshift", "kops"]],
   [/talosctl/, ["talos"]],
-  [/docker /, ["compose", "rke1"]],
+  [/(?<!(?:status|enable|restart) )docker /, ["compose", "rke1"]],
   [/(?:^|-u |systemctl \w+ )k3s\b/m, ["k3s"]],
   [/(?:^|-u |systemctl \w+ )rke2\b/m, ["rke2"]],
   [/systemctl|journalctl|crictl|\bss |dmesg/, except("talos", "bitnami")],

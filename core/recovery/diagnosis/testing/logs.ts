@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
+import { examineStep } from "../../procedures/index.ts";
 import { diagnose } from "../diagnose.ts";
 
 export const PEER = "b2b2b2b2b2b2b2b2";
@@ -29,5 +30,7 @@ export const sampleNames = (): string[] =>
 
 export const reportOf = (...lines: string[]): Promise<DiagnosisReport> =>
   diagnose([{ name: "log", text: lines.join("\n") }]);
+/** The command of the step that examines a host. */
+export const examines = (host?: string): string => examineStep(host).command;
 export const idsOf = ({ causes }: DiagnosisReport): string[] => causes.map(({ id }) => id);
 export const causesOf = async (...lines: string[]): Promise<string[]> => idsOf(await reportOf(...lines));

@@ -41,6 +41,9 @@ export const PATRONI = [
 /** 2380 and 2381 are for peers and metrics. The others are common for a second etcd, as for events. */
 const CLIENT_PORT = /:(?:2379|238[2-9]|400[12])(?!\d)/;
 
+/** The API server's other connections of gRPC are to sockets, and to a collector of traces at port 4317. */
+const OVER_GRPC = { with: /addrConn\.createTransport .{0,512}dial tcp(?! \S{1,260}:4317)/, ...endpoint } as const;
+
 /** The errors are in etcd's api/v3rpc/rpctypes/error.go. */
 export const CLIENTS = [
   report("authentication-refused", [
@@ -51,7 +54,16 @@ export const CLIENTS = [
   report("request-too-large", "etcdserver: request is too large"),
   report("connection-refused", "connection refused", { with: CLIENT_PORT, ...endpoint }),
   report("connection-refused", "connection refused", { inside: "etcd-connection", ...endpoint }),
+  report("connection-refused", "connection refused", { writer: "api-server", ...OVER_GRPC }),
+  report("connection-refused", "connection refused", { after: "api-server-without-etcd", ...OVER_GRPC }),
+  report("api-server-without-etcd", "no such host", { writer: "api-server", with: OVER_GRPC.with }),
   report("connection-timeout", ["dial tcp * i/o timeout", "no route to host"], { with: CLIENT_PORT, ...endpoint }),
+  // The client itself gave up, as a healthy API server does with its spare connections when it starts.
+  report("ignored", [
+    "authentication handshake failed: context canceled",
+    "authentication handshake failed * use of closed network connection",
+    "retrying of unary invoker failed * code = Canceled",
+  ]),
   report("client-error", ["retrying of unary invoker failed", "failed to connect to the etcd server"], endpoint),
   report("client-error", "transport: authentication handshake failed", { ...generic, ...endpoint }),
   report("client-error", [

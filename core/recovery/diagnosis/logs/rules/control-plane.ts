@@ -2,7 +2,7 @@
  * What keeps a control plane down beside etcd. The wordings of Kubernetes are in its programs of 1.36, except where a
  * comment names a report. A message that a working cluster logs too needs a condition, or is only a symptom.
  */
-import { type Conditions, report } from "./message.ts";
+import { type Conditions, ENDPOINT, type Message, report } from "./message.ts";
 
 const COMPONENT = "kube-(?:apiserver|controller-manager|scheduler|vip)";
 /** The ports of kubeadm, of the proxies of K3s, RKE2 and Talos, and of minikube and MicroK8s, and the paths of the API. */
@@ -16,8 +16,28 @@ const toApiServer: Conditions = {
 /** A row of `crictl ps -a`. A reboot leaves an exited container too, so only a high attempt counts. */
 const exitedAgain = (name: string): RegExp => new RegExp(String.raw` ago {2,64}Exited {2,64}${name} {2,64}\d\d`);
 const NOT_EXPIRED = "is not yet valid: current time * is before";
+const MANIFEST = String.raw`(?:${COMPONENT}|etcd)\.ya?ml[^.~]`;
+
+/** The errors of Go's crypto/tls, if a component exits with them. A client such as etcdctl prints them too. */
+const unreadable = (wordings: readonly string[], reason: string): Message[] => [
+  report("component-certificate-unreadable", wordings, {
+    with: /unable to load server certificate/,
+    summary: `The API server or another component cannot load its serving certificate: ${reason}.`,
+  }),
+  report("component-certificate-unreadable", wordings, {
+    with: /^F\d{4} |"command failed"/,
+    summary: `A component of the control plane cannot load a certificate: ${reason}.`,
+  }),
+];
 
 export const KUBERNETES_FAILURES = [
+  // A container that exceeds its own limit has "Memory cgroup out of memory".
+  report("host-out-of-memory", ["Out of memory: Killed process", "Out of memory: Kill process"]),
+  ...unreadable(
+    ["failed to find * PEM data in", "missing content for serving cert"],
+    "the file or its key is empty, or is not PEM",
+  ),
+  ...unreadable(["tls: private key does not match", "tls: private key type does not match"], "its key does not match"),
   report("kubelet-certificate-expired", "part of the existing bootstrap client certificate * is expired", {
     endedBy: ["component-ready"],
   }),
@@ -48,8 +68,19 @@ export const KUBERNETES_FAILURES = [
     with: /failed to run Kubelet|^FATA|level=fatal/,
   }),
   report("runtime-unavailable", "[ERROR CRI]"),
-  report("manifest-invalid", "Could not process manifest file", {
-    with: new RegExp(`(?:${COMPONENT}|etcd)\\.ya?ml[^.~]`),
+  report("runtime-unavailable", ["Cannot connect to the Docker daemon", "dial unix * connect:"], {
+    with: /failed to (?:run Kubelet|create kubelet)/,
+  }),
+  // A kubelet that runs logs these every few seconds, and nothing when the runtime is back.
+  report(
+    "runtime-unavailable",
+    ["container runtime is down", "Container runtime sanity check failed", "Cannot connect to the Docker daemon"],
+    { writer: "kubelet", quietMs: 60_000 },
+  ),
+  report("manifest-invalid", "Could not process manifest file", { with: new RegExp(MANIFEST) }),
+  // The kubelet also reports each change of a file, which is empty for a moment while `cp` writes it.
+  report("manifest-invalid", ["couldn't parse as pod", "process config file * invalid pod"], {
+    with: new RegExp(`^(?!.{0,2048}is missing in '(?:null)?').{0,2048}?${MANIFEST}`),
   }),
   report("control-plane-image-unavailable", ["Failed to pull image", "Back-off pulling image"], {
     with: /image \\{0,7}"[\w./:-]{0,200}\b(?:kube-(?:api|controller|scheduler)[\w-]{0,16}|pause)[:@]/,
@@ -96,6 +127,7 @@ export const CONTROL_PLANE_SYMPTOMS = [
   report("sqlite-error", ["database disk image is malformed", "database is locked"], {
     with: /^(?:[EF]\d{4} |time="|[A-Z]{4}\[)/,
   }),
+  report("dqlite-error", ["raft_start(): ", "load closed segment", "no available dqlite leader"]),
   report("kubelet-without-credentials", "unable to load bootstrap kubeconfig"),
   report("node-disk-full", "no space left on device", { with: /^(?!.{0,2048}inotify)(?:[EW]\d{4} |time=")/ }),
   report("sandbox-failed", ["Failed to create sandbox for pod", "CreatePodSandbox for pod"], {
@@ -105,6 +137,10 @@ export const CONTROL_PLANE_SYMPTOMS = [
     "couldn't validate the identity of the API Server",
     "could not find a JWS signature",
   ]),
+  report("server-not-ready", "failed to get CA certs * Service Unavailable", {
+    endedBy: ["component-ready"],
+    topic: ENDPOINT,
+  }),
   // k3s-io/k3s#5345
   report("server-unreachable", "failed to get CA certs", { endedBy: ["component-ready"] }),
   report("api-server-untrusted", ["signed by unknown authority", "x509: certificate is valid for"], toApiServer),

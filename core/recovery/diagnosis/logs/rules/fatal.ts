@@ -32,6 +32,10 @@ const UNIT = String.raw`([\w.@-]{1,64})\.service`;
 const UNIT_FAILURE = new RegExp(
   String.raw`^${UNIT}: (?:Failed with result|[Mm]ain process exited, code=(?:dumped|exited, status=[1-9]|killed, status=(?!15)))|^(?:Job for|Unit) ${UNIT} (?:failed|entered failed)`,
 );
+/** `microk8s inspect` */
+const NOT_RUNNING = /^FAIL: {1,4}Service ([\w.@-]{1,64}) is not running/;
+/** K3s and RKE2 exit when their containerd does. */
+const RUNTIME_EXIT = /^containerd: |msg="containerd exited: /;
 const STATUS_HEADING = new RegExp(String.raw`^(?:\S{1,3} )?${UNIT} - `);
 /** systemd.exec(5), "Process Exit Codes": the codes from 200 are systemd's own, and name the step that failed. */
 export const FAILED_STEP = /(?:Failed at step |code=exited,? status=2[0-4]\d\/)([A-Z_]{2,32})\b/;
@@ -62,14 +66,14 @@ export class FatalLines {
       const failed = UNIT_FAILURE.exec(text);
       if (failed !== null) return this.failureOf(failed[1] ?? failed[2]!, record);
     }
-    if (this.unit !== "" && STATUS_DOWN.test(text))
-      return [{ record, message: UNIT_IS_DOWN, topic: programNamed(this.unit) ?? this.unit }];
+    const down = this.unit !== "" && STATUS_DOWN.test(text) ? this.unit : NOT_RUNNING.exec(text)?.[1];
+    if (down !== undefined) return [{ record, message: UNIT_IS_DOWN, topic: programNamed(down) ?? down }];
     const { previous } = this;
     if (program !== "systemd" && text !== "") this.previous = record;
     // Go prints the panics of deferred calls below the first panic, which has the reason.
     const followsPanic = previous?.line === record.line - 1 && previous.text.startsWith("panic: ");
     if (!FATAL.test(text) || (followsPanic && text.startsWith("panic: "))) return NOTHING;
-    return [{ record, message: FATAL_LINE, topic: writerOf(record) }];
+    return [{ record, message: FATAL_LINE, topic: RUNTIME_EXIT.test(text) ? "runtime" : writerOf(record) }];
   }
 
   private failureOf(unit: string, record: LogRecord): Finding[] {

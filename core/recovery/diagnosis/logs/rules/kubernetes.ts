@@ -83,6 +83,10 @@ export const API_SERVER = [
     "[-]etcd-override-* failed",
     "check failed: etcd",
   ]),
-  report("api-server-without-etcd", ["error creating storage factory", "Unable to create storage backend"]),
+  report("api-server-without-etcd", [
+    "error creating storage factory",
+    "Unable to create storage backend",
+    "error waiting for etcd connection",
+  ]),
   report("api-server-timeout", "Timeout: request did not complete within requested timeout"),
 ];

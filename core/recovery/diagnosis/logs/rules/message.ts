@@ -1,5 +1,6 @@
 /** The form of a rule: a message, its wordings, and what it means. */
 import type { ContextId, Meaning, ProblemId } from "../problems.ts";
+import type { Program } from "../programs.ts";
 
 /** A part of a program's output that earlier lines began. See `surroundings.ts`. */
 export type Place = "other-pod" | "etcd-container" | "talos-etcd-service" | "inactive-alert" | "etcd-connection";
@@ -14,6 +15,8 @@ export interface Message {
   readonly generic?: true;
   /** A client or a supervisor of etcd prints it, so it does not show whose log this is. */
   readonly outside?: true;
+  /** It counts only if the record, its prefix or its path shows this program. */
+  readonly writer?: Program;
   /** It counts only as the first frame of a stack, after a Go panic that matches this. */
   readonly afterPanic?: RegExp;
   /** It counts only in a log that has such a message before it. */
@@ -26,6 +29,8 @@ export interface Message {
   readonly becomes?: { readonly problem: ProblemId; readonly afterMs: number };
   /** in addition to what ends its problem */
   readonly endedBy?: readonly ContextId[];
+  /** It repeats more often than the other messages of its problem. See `Problem.quietMs`. */
+  readonly quietMs?: number;
   /** Its last group that matches is what the record is about. The default is `topicOf`. */
   readonly topic?: RegExp;
   /** if the summary of its problem would say more or less than this message shows */
