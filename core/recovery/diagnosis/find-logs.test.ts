@@ -1,7 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
+import { pack } from "tar-stream";
 import { expect, it, onTestFinished } from "vitest";
 import { tar } from "../backup/testing/containers.ts";
 import { FILES_MAX } from "../etcd-files/input/members.ts";
@@ -52,6 +54,14 @@ it("names every file that it did not use, up to a limit", async () => {
     "logs/empty.log is empty.",
     "logs/linked is a link to a directory. To read it, name it.",
   ]);
+});
+
+it("names a link in an archive, such as one of /var/log/containers", async () => {
+  const archive = pack();
+  archive.entry({ name: "etcd.log", type: "symlink", linkname: "../pods/0.log" });
+  archive.finalize();
+  const path = join(directoryOf({ "a.tar": await buffer(archive) }), "a.tar");
+  await expect(diagnose([{ path, name: "a.tar" }])).rejects.toThrow("a.tar/etcd.log is a symbolic link.");
 });
 
 const CORRUPT = `${failure(0, "walpb: crc mismatch")}\n`;

@@ -54,6 +54,9 @@ const EXPLANATIONS: Partial<Record<Obstacle, string>> = {
 const isContainer = (format: Format): format is BackupContainer =>
   ["gzip", "zlib", "zstd", "tar", "zip"].includes(format);
 
+const nameIn = (archive: string, entry: string): string =>
+  `${archive}/${entry.slice(0, NAME_LENGTH_MAX).replace(/^(\.?\/)+/, "")}`;
+
 export class LogSearch {
   readonly logs: MemberLog[] = [];
   readonly notes: string[] = [];
@@ -171,10 +174,14 @@ export class LogSearch {
     file?: RegularFile,
   ): Promise<void> {
     const report = this.reporter(name);
-    if (format === "tar") return this.entries(tarEntries(chunks, report), name, depth);
+    const onLink = (entry: string): void => {
+      if (this.skipped.length < FILES_MAX)
+        this.skipped.push(`${nameIn(name, entry)} is a symbolic link. Archive the file itself (tar -h).`);
+    };
+    if (format === "tar") return this.entries(tarEntries(chunks, report, onLink), name, depth);
     if (format === "zip")
       return this.entries(
-        zipEntries(file ?? (await this.temporary.write(chunks, 0)), this.options, report),
+        zipEntries(file ?? (await this.temporary.write(chunks, 0)), this.options, report, onLink),
         name,
         depth,
       );
@@ -189,7 +196,7 @@ export class LogSearch {
     this.isCollection = true;
     for await (const { name: entry, content } of entries) {
       if (!this.mayReadNext()) return;
-      const name = `${archive}/${entry.slice(0, NAME_LENGTH_MAX).replace(/^(\.?\/)+/, "")}`;
+      const name = nameIn(archive, entry);
       if (this.belongsToMember(name)) continue;
       if (typeof content === "string") this.skip(content, name);
       else await this.visit(this.counted(content(this.reporter(name))), name, depth);

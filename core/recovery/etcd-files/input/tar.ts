@@ -15,7 +15,12 @@ const PADDING = { chunks: 4, bytes: 64 * 1024 } as const;
 /** `byteOffset` is where the entry's data begins. A type that tar-stream does not know is null. */
 type PlacedHeader = Omit<Header, "type"> & { readonly byteOffset: number; readonly type: Header["type"] | null };
 
-export async function* tarEntries(source: Chunks, report: ReportProblem): AsyncIterable<ArchiveEntry> {
+/** @param onLink receives the name of each symbolic link, which is not an entry */
+export async function* tarEntries(
+  source: Chunks,
+  report: ReportProblem,
+  onLink?: (name: string) => void,
+): AsyncIterable<ArchiveEntry> {
   /** The archive's size, once the source has ended. */
   let size = Infinity;
   let failure: { readonly error: unknown } | undefined;
@@ -63,6 +68,7 @@ export async function* tarEntries(source: Chunks, report: ReportProblem): AsyncI
       end = byteOffset + (type === "directory" ? 0 : bytes);
       if (isSparse(header)) yield { name: name.replace(/GNUSparseFile\.\d+\//, ""), bytes, content: "sparse" };
       else if (type === "file" || type === "contiguous-file") yield { name, bytes, content };
+      else if (type === "symlink") onLink?.(name);
       for await (const unread of content()) void unread;
       if (end > size) break;
     }

@@ -36,10 +36,16 @@ interface Placement {
   readonly crc?: number;
 }
 
-export async function* zipEntries(file: RegularFile, task: Task, report: ReportProblem): AsyncIterable<ArchiveEntry> {
+/** @param onLink receives the name of each symbolic link, which is not an entry */
+export async function* zipEntries(
+  file: RegularFile,
+  task: Task,
+  report: ReportProblem,
+  onLink?: (name: string) => void,
+): AsyncIterable<ArchiveEntry> {
   let next = 0;
   try {
-    for await (const placement of listedEntries(file)) {
+    for await (const placement of listedEntries(file, onLink)) {
       next = Math.max(next, placement.end);
       yield entryOf(file, task, placement);
     }
@@ -50,7 +56,7 @@ export async function* zipEntries(file: RegularFile, task: Task, report: ReportP
   }
 }
 
-async function* listedEntries(file: RegularFile): AsyncIterable<Placement> {
+async function* listedEntries(file: RegularFile, onLink?: (name: string) => void): AsyncIterable<Placement> {
   const { fromRandomAccessReaderPromise, getFileNameLowLevel, RandomAccessReader } = await import("yauzl");
   const handle = await open(file.path);
   /** yauzl's own reader throws an uncaught exception for a corrupt zip64 offset. */
@@ -70,6 +76,7 @@ async function* listedEntries(file: RegularFile): AsyncIterable<Placement> {
       const name = getFileNameLowLevel(flags, entry.fileNameRaw, entry.extraFields, false);
       // The high half of the attributes is a Unix mode.
       const isLink = entry.externalFileAttributes >>> 28 === 0xa;
+      if (isLink) onLink?.(name);
       if (isLink || name.endsWith("/")) continue;
       const { fileDataStart: start } = await zip.readLocalFileHeaderPromise(entry, { minimal: true });
       yield { name, flags, method, start, end: start + entry.compressedSize, bytes, crc };
