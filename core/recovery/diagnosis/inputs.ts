@@ -25,7 +25,7 @@ interface Bundle {
 
 function withoutKnownMessages(logs: readonly MemberLog[], name: string): string[] {
   const known = new Set(logs.filter(isRecognized).map(({ file }) => file));
-  const files = [...new Set(logs.map(({ file }) => file)).difference(known)];
+  const files = [...new Set(logs.map(({ file }) => file))].filter((file) => !known.has(file));
   if (files.length === 0) return [];
   const shown = files
     .slice(0, UNKNOWN_MAX)

@@ -4,11 +4,11 @@ import { asFix, evidenceStep, proceduresFor, quorumStep, replaceSteps, restoreSt
 
 describe("the step that fetches evidence", () => {
   it.each([
-    ["kubeadm", "https://192.0.2.7:2379", /^ssh root@192\.0\.2\.7 '.*tar .*' \| quorum-lab diagnose -$/],
-    ["kubeadm", "127.0.0.1:2379", /^ssh root@HOST /],
-    ["k3s", "[2001:db8::1]:2380", /^ssh root@2001:db8::1 'journalctl -u k3s' /],
-    ["systemd", undefined, /^journalctl -u etcd \| /],
-    ["systemd", "-oProxyCommand=$(id)", /^ssh 'root@-oProxyCommand=\$\(id\)' /],
+    ["kubeadm", "https://192.0.2.7:2379", / \| ssh root@192\.0\.2\.7 sh > /],
+    ["kubeadm", "127.0.0.1:2379", / ssh root@HOST /],
+    ["k3s", "[2001:db8::1]:2380", / ssh root@2001:db8::1 sh /],
+    ["k0s", undefined, /^quorum-lab diagnose --script \| /],
+    ["systemd", "-oProxyCommand=$(id)", / ssh 'root@-oProxyCommand=\$\(id\)' /],
     ["talos", "cp1", /^talosctl --nodes=cp1 logs etcd \| /],
     ["bitnami", "a-etcd-0.a-etcd-headless.demo.svc.cluster.local:2379", /kubectl -n demo logs --previous a-etcd-0;/],
   ] as const)("reads the log of %s at %s", (platform, host, command) => {

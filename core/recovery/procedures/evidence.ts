@@ -2,6 +2,7 @@
 import type { FixStep } from "../../contract/diagnosis/report.ts";
 import type { Platform } from "../../contract/diagnosis/platforms.ts";
 import { proceduresFor } from "./catalog.ts";
+import { examineStep } from "./examine.ts";
 import type { Request, Target } from "./procedures.ts";
 import type { Situation } from "./situation.ts";
 import { hostOf, sentences, step } from "./steps.ts";
@@ -16,7 +17,7 @@ export function requestStep(situation: Situation, target: Target, text: string, 
 
 /** @param address where the evidence is, if the input names a host, an address or a URL */
 export function evidenceStep(need: Need, platform: Platform | undefined, address?: string): FixStep {
-  const { log, diskLatency } = proceduresFor({ platform });
+  const { log = examineStep, diskLatency } = proceduresFor({ platform });
   const named = hostOf(address ?? "");
   // On the operator's computer, these would mean that computer.
   const host = /^(|localhost|127\.[\d.]+|0\.0\.0\.0|::1?)$/.test(named) ? undefined : named;

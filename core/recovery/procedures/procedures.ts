@@ -42,8 +42,8 @@ export interface Procedures {
   /** on the member's host; undefined if it is not known */
   readonly dataDirectory: (member: MemberFacts) => string | undefined;
   readonly access: (situation: Situation, target: Target) => Access;
-  /** @param host undefined if it is not known */
-  readonly log: (host: string | undefined) => FixStep;
+  /** Absent where `diagnose` examines the host, which includes its logs. @param host undefined if it is not known */
+  readonly log?: ((host: string | undefined) => FixStep) | undefined;
   /** Absent if only the log shows it. */
   readonly diskLatency?: (host: string | undefined) => FixStep;
   /** Starts a member whose problem has been corrected, and checks it. */

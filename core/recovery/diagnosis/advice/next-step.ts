@@ -30,7 +30,8 @@ export interface Given {
   readonly hasDirectory: boolean;
 }
 
-const EXAMINED: readonly (Platform | undefined)[] = [undefined, "kubeadm", "systemd", "k3s", "rke2", "k0s"];
+const isExamined = (platform: Platform | undefined): boolean => proceduresFor({ platform }).log === undefined;
+
 const CORRECT = "Correct what the error names.";
 const OWN_ERROR = step(`${CORRECT} Then run the command again.`);
 /** The user's own command failed, and the cluster may be healthy. */
@@ -60,7 +61,7 @@ const directory: Fetcher = (given) =>
       );
 
 const peers: Fetcher = ({ platform }) => {
-  if (EXAMINED.includes(platform)) return examineStep(undefined, "the host of each of the other members");
+  if (isExamined(platform)) return examineStep(undefined, "the host of each of the other members");
   const { text, command } = evidenceStep("etcd-log", platform, "OTHER_HOST");
   const each = "Do that for each of the other members. If there is none, diagnose this member's data directory.";
   return step(sentences(text, each), command);
@@ -132,7 +133,7 @@ function checkAfter(exit: Exit, { platform, product }: Given): string {
 /** @param isSymptom otherwise only an alarm, which etcd may not log, is left to ask a member for */
 function hostStep({ platform, product, programs }: Given, host: string | undefined, isSymptom: boolean): FixStep {
   if (product === "k3s-or-rke2" && host === undefined) return productStep(product);
-  if (EXAMINED.includes(platform)) return examineStep(host, "a host of etcd or of the control plane");
+  if (isExamined(platform)) return examineStep(host, "a host of etcd or of the control plane");
   const need = !programs.has("etcd") ? "etcd-log" : isSymptom ? "members" : "alarms";
   return fetchLogs(platform!, programs, host) ?? evidenceStep(need, platform, host);
 }

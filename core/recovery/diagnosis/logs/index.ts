@@ -89,7 +89,7 @@ export function diagnoseLogs(
   const unsupported = product && UNSUPPORTED[product];
   const causes = found.map((cause) => causeOf(cause, given));
   const quoted = [...causes.flatMap(({ evidence }) => evidence), ...symptoms.map(({ evidence }) => evidence[0]!)];
-  const known = [...fatalLines(histories, quoted), ...symptoms, ...newClusters(histories, found)];
+  const known = [...fatalLines(histories, quoted), ...newClusters(histories, found), ...symptoms];
   return {
     causes,
     symptoms: causes.length > 0 ? known : [...known, ...lastErrors(logs, known)],

@@ -23,16 +23,23 @@ export interface LoggedError {
   readonly time: number | undefined;
 }
 
+interface Repeated {
+  /** the last occurrence */
+  readonly record: LogRecord;
+  readonly count: number;
+}
+
 /** Times, addresses and counters differ between the repetitions of one error. */
 export const kindOf = (text: string): string => text.replace(/[\d ]+/g, "").slice(0, COMPARED_LENGTH_MAX);
 
 export class LastErrors {
-  private readonly processes = new Map<string, Map<string, { record: LogRecord; count: number }>>();
+  private readonly processes = new Map<string, Map<string, Repeated>>();
 
   add(record: LogRecord): void {
-    if (!ERROR.test(record.text)) return;
+    if (!ERROR.test(record.text) || record.program === "systemd") return;
     if (!this.processes.has(record.program) && this.processes.size === PROCESSES_MAX) return;
-    const errors = this.processes.getOrInsertComputed(record.program, () => new Map());
+    const errors = this.processes.get(record.program) ?? new Map<string, Repeated>();
+    this.processes.set(record.program, errors);
     const kind = kindOf(record.text.slice(0, 2 * COMPARED_LENGTH_MAX));
     const count = (errors.get(kind)?.count ?? 0) + 1;
     errors.delete(kind);

@@ -129,9 +129,9 @@ it.each(Object.entries(SAMPLES))("recognizes %s in both formats", async (id, sam
 
 it("finds every wording, however short", () => {
   const unconditional = MESSAGES.filter((one) => (one.with ?? one.after ?? one.afterPanic ?? one.inside) === undefined);
-  for (const { wordings, means, outside, generic } of unconditional)
+  for (const { wordings, means, outside, generic, writer } of unconditional)
     for (const wording of wordings) {
-      const program = outside && !generic ? "kube-apiserver" : "etcd";
+      const program = writer === "kubelet" ? writer : outside && !generic ? "kube-apiserver" : "etcd";
       const record = { text: `x ${wording}`, program, source: "", stamp: "", line: 1, lines: 1 };
       expect(new Matcher().match(record)?.means, wording).toBe(means);
     }

@@ -89,11 +89,12 @@ function crashLoop(pods: readonly string[]): string {
 
 const at = (topics: readonly string[]): string => (topics.length === 0 ? "" : ` at ${listed(topics)}`);
 
-/** For the symptoms whose verdict names what they are about. */
+/** For the symptoms whose verdict says more than their summary. */
 const WORDINGS: Readonly<Partial<Record<SymptomId, (topics: readonly string[]) => string>>> = {
   "etcdctl-conflict": (topics) =>
     `etcdctl did not run, because a flag conflicts with the variable ${listed(topics)}. Unset the variable, or leave the flag out.`,
   "crash-loop": (topics) => SYMPTOMS["crash-loop"] + crashLoop(topics),
+  "api-server-refused": () => `${SYMPTOMS["api-server-refused"]} No cause was recognized.`,
   "connection-refused": (topics) => `etcd does not listen${at(topics)}: connections are refused.`,
   "connection-timeout": (topics) =>
     `etcd cannot be reached${at(topics)}. Its host is down, or a firewall blocks the connections.`,
@@ -112,7 +113,7 @@ const ofControlPlane = (group: object): Finder[] =>
     const last = history.last(id);
     const isFatalLine = lastingExits(history).some(({ lines }) => lines[0].line === last?.line);
     const lasts = isFatalLine || lastingHits(history, id).length > 0;
-    return lasts ? symptom(SYMPTOMS[id], id, addressOf([last!])) : undefined;
+    return lasts ? symptom(WORDINGS[id]?.([]) ?? SYMPTOMS[id], id, addressOf([last!])) : undefined;
   });
 
 function ending(name: ReturnType<typeof endingOf>, about: Meaning, text: string): Finder {
@@ -202,10 +203,11 @@ const FINDERS: readonly Finder[] = [
 
 export function observe(histories: readonly History[]): Observation {
   const withHits = histories.filter(({ tallies }) => tallies.length > 0);
-  for (const find of FINDERS) {
-    const found = withHits.map(find).find((one) => one !== undefined);
-    if (found !== undefined) return withFatalLine(found, withHits);
-  }
+  for (const find of FINDERS)
+    for (const history of withHits) {
+      const found = find(history);
+      if (found !== undefined) return withFatalLine(found, [history, ...withHits]);
+    }
   const nothing = (text: string): Observation => ({ text, isSymptom: false });
   const recognized = histories.filter(({ logs }) => logs.some(isRecognized));
   const members = recognized.filter(({ isMember }) => isMember);

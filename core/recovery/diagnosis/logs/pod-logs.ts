@@ -18,9 +18,7 @@ const PATHS: readonly RegExp[] = [
 ].map((pattern) => new RegExp(`(?<=^|/)${pattern}$`));
 
 function matchOf(file: string): RegExpExecArray | undefined {
-  return PATHS.values()
-    .map((pattern) => pattern.exec(file))
-    .find((match) => match !== null);
+  return PATHS.map((pattern) => pattern.exec(file)).find((match) => match !== null);
 }
 
 /** @returns the name of a container or a process of the control plane */

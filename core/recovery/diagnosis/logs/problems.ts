@@ -281,7 +281,7 @@ export const SYMPTOM_GROUPS = {
   },
   componentWaits: {
     "lease-lost": "A component lost its leader election, as it does when the API server or etcd is slow or down.",
-    "api-server-refused": "The API server does not listen: connections to it are refused. No cause was recognized.",
+    "api-server-refused": "The API server does not listen: connections to it are refused.",
     "api-server-unreachable":
       "The API server does not answer. It is down or overloaded, or its address, its load balancer or the network is at fault.",
     "api-server-not-ready": "The API server runs, but is not ready.",

@@ -71,7 +71,7 @@ const TEXTS: readonly (readonly [Program, RegExp])[] = [
     "api-server",
     anyOf(
       klog(String.raw`cacher|authentication|instance|storage_\w{1,16}|available_controller|genericapiserver|hooks`),
-      String.raw`external host was not specified|grpc: addrConn\.createTransport .{0,200}:2379`,
+      String.raw`external host was not specified|grpc: addrConn\.createTransport .{0,200}:23\d\d\b`,
       String.raw`error creating storage factory|Serving securely on \S{0,64}:1?644[34]$`,
     ),
   ],

@@ -11,9 +11,8 @@ import { accessWith, inEtcdContainer, onLocalhost, ownClient, whereToRun } from 
 import { refuseUnless } from "../guards.ts";
 import type { Procedures } from "../procedures.ts";
 import type { MemberFacts, Situation } from "../situation.ts";
-import { chain, continued, diagnosed, latencyFromMetrics, overSsh, sentences, step } from "../steps.ts";
+import { chain, continued, latencyFromMetrics, sentences, step } from "../steps.ts";
 import { asStep, asSteps, ROLES, type VendorStep, type VendorSteps } from "../vendor-step.ts";
-import { journalOf } from "./systemd.ts";
 
 export type Program = "k3s" | "rke2";
 
@@ -194,17 +193,6 @@ function proceduresOf(program: Program): Procedures {
     page,
     dataDirectory: (member) => `${dbDirectory(dataDirOf(program, member))}/etcd`,
     access: accessWith(client),
-    // rancher/rke2-docs, docs/reference/logging.md
-    log: (host) =>
-      step(
-        `Diagnose the log of ${product} and its etcd on ${host ?? "a server"}.`,
-        diagnosed(
-          overSsh(
-            host,
-            journalOf(unit) + (program === "rke2" ? "; cat /var/log/pods/kube-system_etcd-*/etcd/*.log" : ""),
-          ),
-        ),
-      ),
     // The port is from https://github.com/rancherlabs/support-tools/pull/434.
     diskLatency: latencyFromMetrics,
     start: () =>

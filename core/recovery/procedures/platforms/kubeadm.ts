@@ -3,7 +3,7 @@ import type { TlsFiles } from "../../../contract/rehearsal/state.ts";
 import { inEtcdContainer, ownClient, whereToRun } from "../etcdctl.ts";
 import { selfManaged } from "../self-managed/index.ts";
 import type { Settings } from "../self-managed/service.ts";
-import { chain, continued, diagnosed, latencyFromMetrics, overSsh, sentences, step } from "../steps.ts";
+import { chain, continued, latencyFromMetrics, sentences, step } from "../steps.ts";
 import { toolsFromImage } from "../tools-from-image.ts";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
@@ -71,11 +71,6 @@ export const KUBEADM = selfManaged({
     `command -v etcdutl || {\n${toolsFromImage().replace(/^/gm, "  ")}\n}`,
   ),
   dataDirectory: ({ dataDirectory }) => dataDirectory || "/var/lib/etcd",
-  log: (host) =>
-    step(
-      `Diagnose the logs of etcd's pod on ${host ?? "a control-plane host"}, which include its earlier runs.`,
-      diagnosed(overSsh(host, "cd /var/log/pods && tar -cf - kube-system_etcd-*")),
-    ),
   diskLatency: latencyFromMetrics,
   stop: (who) => step(`On the host of ${who}, stop etcd. ${ifStuck("pkill -x etcd")}`, stopPods("etcd.yaml", "etcd")),
   configure: (text, settings) =>

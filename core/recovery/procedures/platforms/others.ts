@@ -1,7 +1,6 @@
 /** RKE1, k0s and kOps: their pages, and the commands that restore their own backups. Only the runbook has more steps. */
 import { copyingFirst, filesOverSsh } from "../copies.ts";
 import { ownClient, spaceSteps, whereToRun } from "../etcdctl.ts";
-import { diagnosed, overSsh, step } from "../steps.ts";
 import { linked } from "./linked.ts";
 
 const RANCHER_DOCS = "https://ranchermanager.docs.rancher.com";
@@ -52,13 +51,6 @@ export const KOPS = {
 
 export const OTHERS = {
   rke1: copyingFirst(linked("RKE1", RKE1, rke1Client), () => RKE1.source),
-  k0s: {
-    ...copyingFirst(linked("k0s", K0S), () => K0S.source),
-    log: (host: string | undefined) =>
-      step(
-        `Diagnose the log of k0s and its etcd on ${host ?? "a controller"}.`,
-        diagnosed(overSsh(host, `journalctl -u ${K0S.unit}`)),
-      ),
-  },
+  k0s: { ...copyingFirst(linked("k0s", K0S), () => K0S.source), log: undefined },
   kops: copyingFirst(linked("kOps", KOPS)),
 };

@@ -1,7 +1,7 @@
 /** etcd as the unit etcd.service. */
 import { localClient } from "../etcdctl.ts";
 import { selfManaged } from "../self-managed/index.ts";
-import { diagnosed, ETCD_GUIDE, latencyFromCheck, overSsh, step } from "../steps.ts";
+import { ETCD_GUIDE, latencyFromCheck, step } from "../steps.ts";
 
 /** @param unit a shell word, here and below */
 export const journalOf = (unit: string): string => `journalctl -u ${unit}`;
@@ -19,10 +19,6 @@ export const SYSTEMD = selfManaged({
   howToStop: STOP,
   hasTools: true,
   dataDirectory: ({ dataDirectory }) => dataDirectory,
-  log: (host) =>
-    host === undefined
-      ? step("Diagnose etcd's own log. Run this as root on the member's host.", diagnosed(journalOf("etcd")))
-      : step(`Diagnose etcd's own log on ${host}.`, diagnosed(overSsh(host, journalOf("etcd")))),
   diskLatency: () => latencyFromCheck("CLIENT_URL"),
   stop: (who) => step(`On the host of ${who}, stop etcd. If its unit has another name, use that name.`, STOP),
   configure: (text) =>

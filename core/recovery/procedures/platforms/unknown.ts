@@ -1,19 +1,13 @@
 /** An etcd whose platform is not known. The operator stops, configures and starts it. */
 import { localClient } from "../etcdctl.ts";
 import { selfManaged } from "../self-managed/index.ts";
-import { diagnosed, ETCD_GUIDE, latencyFromCheck, step } from "../steps.ts";
-import { journalOf } from "./systemd.ts";
+import { ETCD_GUIDE, latencyFromCheck, step } from "../steps.ts";
 
 export const UNKNOWN = selfManaged({
   page: `${ETCD_GUIDE}/recovery/`,
   client: localClient,
   hasTools: true,
   dataDirectory: ({ dataDirectory }) => dataDirectory,
-  log: () =>
-    step(
-      "Diagnose etcd's own log. With systemd, run this as root on the member's host. A static pod's log is in /var/log/pods/kube-system_etcd-*. --platform gives the command for another platform.",
-      diagnosed(journalOf("etcd")),
-    ),
   diskLatency: () => latencyFromCheck("CLIENT_URL"),
   stop: (who) =>
     step(

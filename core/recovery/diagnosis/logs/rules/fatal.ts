@@ -73,7 +73,7 @@ export class FatalLines {
     // Go prints the panics of deferred calls below the first panic, which has the reason.
     const followsPanic = previous?.line === record.line - 1 && previous.text.startsWith("panic: ");
     if (!FATAL.test(text) || (followsPanic && text.startsWith("panic: "))) return NOTHING;
-    return [{ record, message: FATAL_LINE, topic: RUNTIME_EXIT.test(text) ? "runtime" : writerOf(record) }];
+    return [{ record, message: FATAL_LINE, topic: writerOf(record) }];
   }
 
   private failureOf(unit: string, record: LogRecord): Finding[] {
@@ -87,7 +87,7 @@ export class FatalLines {
 }
 
 function writerOf(record: LogRecord): string {
-  const program = programOf(record);
+  const program = RUNTIME_EXIT.test(record.text) ? "runtime" : programOf(record);
   if (program !== undefined && program !== "kubernetes") return program;
   return /^[\w.@-]{1,64}$/.test(record.program) ? record.program : "";
 }
