@@ -7,7 +7,7 @@ import type { Request, Target } from "./procedures.ts";
 import type { Situation } from "./situation.ts";
 import { hostOf, sentences, step } from "./steps.ts";
 
-export type Need = "etcd-log" | "members" | "alarms" | "disk-latency";
+type Need = "etcd-log" | "members" | "alarms" | "disk-latency";
 
 /** Sends requests to running members, in the way of the platform. */
 export function requestStep(situation: Situation, target: Target, text: string, ...requests: Request[]): FixStep {

@@ -3,7 +3,7 @@
 // The procedures, and their steps.
 export { proceduresFor } from "./catalog.ts";
 export type { MemberFacts, Situation } from "./situation.ts";
-export { evidenceStep, type Need, quorumStep, requestStep } from "./evidence.ts";
+export { evidenceStep, quorumStep, requestStep } from "./evidence.ts";
 export { directoriesOf, replaceSteps, restoreSteps, salvageCommand, salvageSteps } from "./recovery.ts";
 export { examineStep } from "./examine.ts";
 export { notRunOn } from "./not-run.ts";
