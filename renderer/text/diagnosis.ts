@@ -1,29 +1,40 @@
 /** Strings of the diagnosis in the Your cluster view. They load with the view. */
+import { type ChainLink, LINK_TITLES } from "../../core/contract/diagnosis/chain.ts";
 import { type DetectedPlatform, platformText } from "../../core/contract/diagnosis/platforms.ts";
+import { roughDuration } from "../../core/base/text/duration.ts";
 import { plural } from "../../core/base/text/numbers.ts";
-import type { DirectoryReport, Evidence, LogReport, SalvageReport } from "../../core/contract/diagnosis/report.ts";
-import { count, size } from "../derive/format.ts";
+import type {
+  Cause,
+  DirectoryReport,
+  Evidence,
+  LogReport,
+  SalvageReport,
+} from "../../core/contract/diagnosis/report.ts";
+import { count, dateTime, size } from "../derive/format.ts";
 
 const day = new Intl.DateTimeFormat("en-US", { month: "short", day: "numeric", timeZone: "UTC" });
 const time = new Intl.DateTimeFormat("en-US", { timeStyle: "medium", hourCycle: "h23", timeZone: "UTC" });
 const facts = (...all: readonly (string | false)[]): string => all.filter(Boolean).join(" · ");
 /** The desktop app names an input by its whole path. */
 const shortName = (path: string): string => path.split(/[/\\]/).slice(-2).join("/");
+const onHost = (host: string | undefined): string => (host === undefined ? "" : ` on ${host}`);
+const COLLECT = "sudo quorum-lab diagnose --collect host.txt";
 
 export const diagnosisText = {
   title: "Diagnosis",
   open: "Diagnose...",
   diagnoseIt: "Diagnose it",
+  collect: COLLECT,
   invitation: {
-    title: "etcd is down, or does not start?",
-    hint: "Paste a log here, or drop logs and data directories, to find the cause and salvage the data.",
+    title: "The control plane is down?",
+    hint: `Run \`${COLLECT}\` on the host, and drop the file here. Logs and data directories work too.`,
   },
   start: {
-    title: "Paste a log, or drop logs and data directories",
-    hint: "From one member or several, of etcd 3.4 to 3.7. Archives work too. Stop a member before you copy its data directory.",
+    title: "The control plane is down",
+    hint: "Run this command on the host, and drop the file here. Add a file from each host to compare them.",
     privacy: "Your files are never changed and stay on the computer that runs Quorum Lab.",
-    terminal: "On the member's host:",
-    command: "quorum-lab diagnose PATH...",
+    otherInputs:
+      "Logs, archives and data directories of etcd 3.4 to 3.7 work too. Stop a member before you copy its data directory.",
   },
   inputs: "Inputs",
   shortName,
@@ -39,6 +50,15 @@ export const diagnosisText = {
   tabs: { cause: "Cause", salvage: "Salvage" },
   running: { diagnosis: "Diagnosing", salvage: "Salvaging" },
   notRun: "The inputs have changed",
+  chain: {
+    title: "The chain of each host",
+    hostName: "Host name",
+    observed: (at: number) => `observed ${dateTime(at)}`,
+    firstBroken: "first broken link",
+    absent: "not on this host",
+    linkOn: (link: ChainLink, host: string | undefined) => `${LINK_TITLES[link]}${onHost(host)}`,
+    warnings: (host: string) => `Warnings for ${host}`,
+  },
   risks: { yes: "Data is at risk.", no: "Data is not at risk.", unknown: "Data may be at risk." },
   affected: (members: readonly string[]) => `Affected: ${members.join(", ")}.`,
   moreCauses: (n: number) => `${plural(n, "more cause")} below.`,
@@ -48,13 +68,18 @@ export const diagnosisText = {
   detectPlatform: "Detect the platform",
   evidence: "Evidence",
   moreEvidence: (n: number) => `${count(n)} more`,
-  place: ({ file, line, offset }: Evidence) =>
-    facts(file, line !== undefined && `line ${line}`, offset !== undefined && `offset ${offset}`),
+  place: ({ file, line, offset, ageSeconds }: Evidence) =>
+    facts(
+      file,
+      line !== undefined && `line ${line}`,
+      offset !== undefined && `offset ${offset}`,
+      ageSeconds !== undefined && `logged or changed ${roughDuration(ageSeconds * 1000)} before`,
+    ),
   avoid: "What not to do",
   fix: "Fix",
   practice: "Practice in a drill",
   practiceHint: (title: string) => `Starts the drill "${title}" in a lab of its own, without your data`,
-  otherCause: (summary: string) => `Also found: ${summary}`,
+  otherCause: ({ host, summary }: Cause) => `Also found${onHost(host)}: ${summary}`,
   symptoms: (n: number) => plural(n, "symptom"),
   times: (n: number) => (n > 1 ? `${count(n)} times` : ""),
   notes: "Notes",

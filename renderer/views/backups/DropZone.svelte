@@ -6,6 +6,7 @@
   import { diagnosisText } from "../../text/diagnosis.ts";
   import { DiagnosisStore } from "./diagnosis/store.svelte.ts";
   import DropArea from "./DropArea.svelte";
+  import Prose from "./Prose.svelte";
   import { BackupsStore } from "./store.svelte.ts";
 
   const app = useApp();
@@ -35,7 +36,7 @@
     <div class="outage">
       <div class="grow">
         <h2>{diagnosisText.invitation.title}</h2>
-        <p class="small muted">{diagnosisText.invitation.hint}</p>
+        <p class="small muted"><Prose text={diagnosisText.invitation.hint} /></p>
       </div>
       <button class="btn" data-testid="diagnosis-show" onclick={() => diagnosis.show()}>{diagnosisText.open}</button>
     </div>

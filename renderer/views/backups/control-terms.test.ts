@@ -14,7 +14,8 @@ const OPTION = new RegExp(
   `(?<![\\w-])--(${COMMANDS.flatMap(({ options }) => Object.keys(options ?? {})).join("|")})(?![\\w-])`,
 );
 /** A command to copy begins with its program, and has no full stop. */
-const COMMAND = /`[^`]*`|(^|: |[(|&] ?)(quorum-lab|etcdctl|etcdutl|kubectl|kubeadm|crictl|journalctl|rke) [^\n]*/gm;
+const COMMAND =
+  /`[^`]*`|(^|: |[(|&] ?)(sudo )?(quorum-lab|etcdctl|etcdutl|kubectl|kubeadm|crictl|journalctl|rke) [^\n]*/gm;
 /** Tests, the reports for a terminal, and the salvage of an earlier moment, which the tab does not offer. */
 const NOT_SHOWN = /\.test\.ts$|testing|\btext\.ts$|rollback\.ts$/;
 

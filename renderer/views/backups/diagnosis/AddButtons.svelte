@@ -12,15 +12,17 @@
 <div>
   <button
     class={["btn", { main: diagnosis.isEmpty }]}
-    aria-haspopup="dialog"
     disabled={!lab.online}
-    onclick={() => (diagnosis.dialog = "paste")}
+    onclick={() => void diagnosis.choose("files")}
   >
+    {t.add.files}
+  </button>
+  <button class="btn" disabled={!lab.online} onclick={() => void diagnosis.choose("directory")}>
+    {t.add.directory}
+  </button>
+  <button class="btn" aria-haspopup="dialog" disabled={!lab.online} onclick={() => (diagnosis.dialog = "paste")}>
     {t.add.paste}
   </button>
-  {#each ["files", "directory"] as const as kind (kind)}
-    <button class="btn" disabled={!lab.online} onclick={() => void diagnosis.choose(kind)}>{t.add[kind]}</button>
-  {/each}
 </div>
 
 <style>

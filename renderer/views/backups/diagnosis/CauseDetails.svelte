@@ -3,26 +3,45 @@
   import type { Snippet } from "svelte";
   import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import { startDrill } from "../../../actions/learn.ts";
+  import CodeText from "../../../parts/CodeText.svelte";
   import Icon from "../../../parts/Icon.svelte";
   import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Prose from "../Prose.svelte";
   import Verdict from "../Verdict.svelte";
   import Card from "./Card.svelte";
-  import EvidenceList from "./EvidenceList.svelte";
+  import EvidenceCard from "./EvidenceCard.svelte";
   import Steps from "./Steps.svelte";
 
-  /** `others` counts the causes that follow it, and `children` are further buttons. */
-  const { cause, others = 0, children }: { cause: Cause; others?: number; children?: Snippet } = $props();
+  interface Props {
+    readonly cause: Cause;
+    readonly headline?: string;
+    /** how many causes follow it */
+    readonly others?: number;
+    /** false if the page shows the evidence elsewhere */
+    readonly withEvidence?: boolean;
+    /** further buttons */
+    readonly children?: Snippet;
+  }
+  const { cause, headline = cause.summary, others = 0, withEvidence = true, children }: Props = $props();
   const app = useApp();
   const { drills, lab } = app;
-  /** More would push what not to do off the first screen. */
-  const EVIDENCE_SHOWN = 3;
   // With --drills, the catalog may lack it.
   const drill = $derived(drills.all.find(({ name }) => name === cause.drill));
 </script>
 
-<Verdict title={cause.summary} tone={cause.dataAtRisk === "yes" ? "bad" : "warn"} testid="diagnosis-verdict">
+<Verdict title={headline} tone={cause.dataAtRisk === "yes" ? "bad" : "warn"} testid="diagnosis-verdict">
+  {#if !headline.includes(cause.summary)}
+    <p><Prose text={cause.summary} /></p>
+  {/if}
+  {#if cause.link !== undefined}
+    <p data-testid="diagnosis-place">
+      <b class="strong">{t.chain.linkOn(cause.link, cause.host)}</b>
+      {#if cause.place}
+        <code><CodeText text={cause.place} /></code>
+      {/if}
+    </p>
+  {/if}
   <p>
     {#if cause.harmless !== true || cause.dataAtRisk === "no"}<b class="strong">{t.risks[cause.dataAtRisk]}</b>{/if}
     <Prose text={cause.risk} />
@@ -43,21 +62,13 @@
     {#if others > 0}<span class="small muted">{t.moreCauses(others)}</span>{/if}
   </div>
 </Verdict>
-<Card title={t.evidence}>
-  <EvidenceList evidence={cause.evidence.slice(0, EVIDENCE_SHOWN)} />
-  {#if cause.evidence.length > EVIDENCE_SHOWN}
-    <details>
-      <summary class="small muted">{t.moreEvidence(cause.evidence.length - EVIDENCE_SHOWN)}</summary>
-      <EvidenceList evidence={cause.evidence.slice(EVIDENCE_SHOWN)} />
-    </details>
-  {/if}
-</Card>
+{#if withEvidence}<EvidenceCard evidence={cause.evidence} />{/if}
 <Card title={t.avoid} tone="bad" sentences={cause.avoid} />
 <Steps title={t.fix} steps={cause.fix} />
 
 <style>
-  details[open] summary {
-    margin-bottom: var(--s2);
+  code {
+    margin-left: var(--s1);
   }
   .buttons {
     display: flex;

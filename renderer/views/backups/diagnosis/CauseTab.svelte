@@ -1,4 +1,4 @@
-<!-- The most likely cause, beside the logs and data directories that show it. Other causes and symptoms are folded. -->
+<!-- The hosts' chains, and the most likely cause beside what shows it. Other causes and symptoms are folded. -->
 <script lang="ts">
   import { onMount } from "svelte";
   import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
@@ -8,8 +8,11 @@
   import { advisesSalvage } from "./advice.ts";
   import Card from "./Card.svelte";
   import CauseDetails from "./CauseDetails.svelte";
+  import Chains from "./Chains.svelte";
+  import { isHealthy } from "./chains.ts";
   import Columns from "./Columns.svelte";
   import Directories from "./Directories.svelte";
+  import EvidenceCard from "./EvidenceCard.svelte";
   import EvidenceList from "./EvidenceList.svelte";
   import LogTimeline from "./LogTimeline.svelte";
   import Steps from "./Steps.svelte";
@@ -19,7 +22,8 @@
   const app = useApp();
   const { drills, lab } = app;
   const diagnosis = app.feature(DiagnosisStore);
-  const { causes, symptoms, logs, directories } = $derived(report);
+  const { chains = [], causes, symptoms, logs, directories } = $derived(report);
+  const hasChains = $derived(chains.length > 0);
   const advised = $derived(causes.some(advisesSalvage));
 
   onMount(() => {
@@ -49,24 +53,33 @@
   {#if report.platform !== undefined}<span class="small muted">{t.platform(report.platform)}</span>{/if}
 {/snippet}
 
-<Columns>
+{#snippet drawnChains()}<Chains {chains} first={causes[0]} />{/snippet}
+
+<Columns top={hasChains ? drawnChains : undefined}>
   {#if causes[0] === undefined}
-    <Verdict title={report.verdict} tone="muted" testid="diagnosis-verdict">
+    <Verdict title={report.verdict} tone={isHealthy(report) ? "good" : "muted"} testid="diagnosis-verdict">
       {@render salvage()}
       {@render platform()}
     </Verdict>
     {#if report.next !== undefined}<Steps title={t.nextStep} steps={[report.next]} />{/if}
   {:else}
-    <CauseDetails cause={causes[0]} others={causes.length - 1}>{@render salvage()}{@render platform()}</CauseDetails>
+    <CauseDetails
+      cause={causes[0]}
+      headline={hasChains ? report.verdict : causes[0].summary}
+      others={causes.length - 1}
+      withEvidence={!hasChains}
+    >
+      {@render salvage()}{@render platform()}
+    </CauseDetails>
   {/if}
   {#each causes.slice(1) as cause, at (at)}
     <details>
-      <summary>{t.otherCause(cause.summary)}</summary>
+      <summary>{t.otherCause(cause)}</summary>
       <div><CauseDetails {cause} /></div>
     </details>
   {/each}
   {#if symptoms.length > 0}
-    <details open={causes.length === 0}>
+    <details open={causes.length === 0 && !hasChains}>
       <summary class="muted">{t.symptoms(symptoms.length)}</summary>
       <div>
         {#each symptoms as { summary, count, evidence }, at (at)}
@@ -77,6 +90,11 @@
     </details>
   {/if}
   {#snippet side()}
+    <!-- The chains take the height that the evidence would have above the fix. -->
+    {#if hasChains && causes[0] !== undefined}<EvidenceCard evidence={causes[0].evidence} />{/if}
+    {#each chains as { host, warnings }, at (at)}
+      <Card title={t.chain.warnings(host)} tone="warn" sentences={warnings} />
+    {/each}
     {#if logs.length > 0}<LogTimeline {logs} {causes} />{/if}
     {#if directories.length > 0}<Directories {report} />{/if}
     <Card title={t.notes} sentences={report.notes} />

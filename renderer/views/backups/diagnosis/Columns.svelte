@@ -1,13 +1,14 @@
-<!-- The scrolling page of a report: a main column and a narrower one. -->
+<!-- The scrolling page of a report: a main column and a narrower one, below an optional part of full width. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
-  const { children, side }: { children: Snippet; side: Snippet } = $props();
+  const { top, children, side }: { top?: Snippet | undefined; children: Snippet; side: Snippet } = $props();
 </script>
 
 <div class="grow scroll">
   <div class="columns">
-    <div>{@render children()}</div>
+    {#if top !== undefined}<div class="top">{@render top()}</div>{/if}
+    <div class="main">{@render children()}</div>
     <div>{@render side()}</div>
   </div>
 </div>
@@ -29,7 +30,10 @@
     gap: var(--s3);
     min-width: 0;
   }
-  .columns > div:first-child {
+  .columns > .top {
+    flex-basis: 100%;
+  }
+  .columns > .main {
     flex: 3 1 520px;
   }
 </style>

@@ -1,13 +1,17 @@
 <!-- The diagnosis without inputs: what it takes, and how to add it. -->
 <script lang="ts">
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
+  import Command from "../Command.svelte";
   import DropArea from "../DropArea.svelte";
   import AddButtons from "./AddButtons.svelte";
 </script>
 
 <div class="scroll">
-  <DropArea icon="search" title={t.start.title} hint={t.start.hint} privacy={t.start.privacy}><AddButtons /></DropArea>
-  <p class="small faint">{t.start.terminal} <code>{t.start.command}</code></p>
+  <DropArea icon="search" title={t.start.title} hint={t.start.hint} privacy={t.start.privacy}>
+    <Command command={t.collect} />
+    <AddButtons />
+  </DropArea>
+  <p class="small muted">{t.start.otherInputs}</p>
 </div>
 
 <style>
