@@ -365,6 +365,10 @@ const may = {
     "contract",
     "base/platform",
     "base/systemd",
+    "base/tls",
+    // For the helpers that read an object's fields, and for quantities.
+    "kubernetes/server",
+    "kubernetes/schema",
   ],
   "recovery/live": [
     "recovery/procedures",

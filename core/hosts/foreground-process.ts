@@ -1,5 +1,5 @@
 /** Runs a process of this computer with the standard streams and signals of a host's shell. */
-import { spawn } from "node:child_process";
+import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
 import { feed, pass } from "../programs/child-streams.ts";
 import type { ProgramIo } from "../programs/program.ts";
@@ -15,6 +15,8 @@ export interface ForegroundCommand {
   readonly readsInput: boolean;
   /** Its standard output has real paths, and contains no keys or values. */
   readonly printsPaths: boolean;
+  /** Gives the process an IPC channel, and answers each of its messages. */
+  readonly answer?: (message: unknown) => Promise<object>;
 }
 
 /** @returns the exit code @throws the error of `spawn` */
@@ -25,7 +27,12 @@ export async function runInForeground(
   files: FileTree,
 ): Promise<number> {
   // No path depends on the real working directory, and the shell's directory may have been deleted.
-  const child = spawn(program, command.args, { cwd: files.root, env: command.env, windowsHide: true });
+  const { args, env, answer } = command;
+  const stdio = ["pipe", "pipe", "pipe", ...(answer ? (["ipc"] as const) : [])] as const;
+  const options = { cwd: files.root, env, windowsHide: true, stdio: [...stdio] };
+  const child = spawn(program, args, options) as ChildProcessWithoutNullStreams;
+  // The process may have been stopped while it waited.
+  child.on("message", (message) => void answer!(message).then((reply) => child.send(reply, () => undefined)));
   child.once("exit", killWithLab(child.pid));
   let timer: NodeJS.Timeout | undefined;
   const stop = (): void => {

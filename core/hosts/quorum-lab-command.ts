@@ -3,13 +3,15 @@
  * (base/platform/host-process), so its arguments and its output need no translation.
  */
 import { dirname, join } from "node:path";
+import { Readable } from "node:stream";
 import { rootEnvironment } from "../base/platform/confinement/server-process.ts";
+import type { ScriptRequest, ScriptResult } from "../base/platform/host-process/host-script.ts";
 import { SHELL_VARIABLE, type ShellSettings } from "../base/platform/host-process/shell-settings.ts";
 import type { Mount } from "../base/platform/node/follow-links.ts";
 import type { Owners } from "../base/platform/permissions/owners.ts";
 import { currentUser } from "../base/platform/permissions/user.ts";
 import { isZone } from "../base/platform/time-zones.ts";
-import type { ProgramIo } from "../programs/program.ts";
+import type { ProgramIo, ProgramOutput } from "../programs/program.ts";
 import type { FileTree } from "./files/host-tree.ts";
 import { runInForeground } from "./foreground-process.ts";
 import { AS_NODE, cleanEnvironment } from "./member/member-process.ts";
@@ -31,8 +33,21 @@ export function runQuorumLab(io: ProgramIo, files: FileTree, owners: Owners, etc
   const args = [join(dirname(etcdProgram), "..", "lib", "quorum-lab-on-host.js"), ...io.argv];
   // It refuses to read a terminal, so what is typed meanwhile stays for the shell.
   const readsInput = io.argv.includes("-") && !io.stdinIsTerminal;
-  const command = { args, env, readsInput, printsPaths: false };
+  const answer = (request: unknown): Promise<ScriptResult> => runScript(io, request as ScriptRequest);
+  const command = { args, env, readsInput, printsPaths: false, answer };
   return runInForeground(process.execPath, command, io, files);
+}
+
+/** The script runs in the host's shell, as the same user, so it can do nothing that the user cannot. */
+async function runScript(io: ProgramIo, { script }: ScriptRequest): Promise<ScriptResult> {
+  const chunks = { stdout: [] as Buffer[], stderr: [] as Buffer[] };
+  const into = (list: Buffer[]): ProgramOutput => ({
+    isTerminal: false,
+    write: (data) => void list.push(Buffer.from(data)),
+  });
+  const streams = { stdin: Readable.from([]), stdout: into(chunks.stdout), stderr: into(chunks.stderr) };
+  const status = await io.spawn!(["sh", "-c", script], {}, streams).catch(() => 1);
+  return { status, stdout: Buffer.concat(chunks.stdout).toString(), stderr: Buffer.concat(chunks.stderr).toString() };
 }
 
 /** The shell keeps the content of `/dev/stdin` and `<(...)` in temporary files. */

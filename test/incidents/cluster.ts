@@ -44,6 +44,10 @@ export function incidentOn(layout: Layout, name: string, choices?: Choices): Inc
   return incident;
 }
 
+/** The others would change the clock, the swap or the disk, which real hosts share with this computer. */
+export const isStaged = (name: string): boolean =>
+  !/^not-compared:/m.test(catalog.files(name).texts.get("incident.md")!);
+
 /** INCIDENTS is `all` or a list of names. @returns undefined without that variable */
 export function chosenIncidents(): readonly string[] | undefined {
   const choice = process.env["INCIDENTS"];

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { ExpectStatic } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { quote } from "../../core/base/text/shell-quote.ts";
 import { layoutOf } from "../../core/drills/format/incidents/catalog.ts";
 import { isIncident } from "../../core/drills/format/incidents/incident.ts";
 import { CAUSE_CHECK } from "../../core/drills/format/incidents/with-incidents.ts";
@@ -16,6 +17,7 @@ import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { reportText } from "../drills/verify-solution.ts";
 import { clueLines, logsWithClue } from "./clue.ts";
 import { type Cluster, type Observation, RESOURCES, SEED } from "./cluster.ts";
+import type { DiagnosedCluster } from "./diagnosed.ts";
 import { DIFFERENCES, withoutChance } from "./differences.ts";
 import { plainWords } from "./plain-words.ts";
 import { awaitConsequences, settledState, type State } from "./state.ts";
@@ -49,6 +51,17 @@ const clusterOf = (run: DrillRun): Cluster => ({
   layout: layoutOf(library.needs("on-call"), placesOf(run.lab)),
   run: (host, command) => run.inspector.run(host, command),
 });
+
+/** Its scripts run in the learner's terminal. The checks of the drill would only take time. */
+export function diagnosedLab(run: DrillRun): DiagnosedCluster {
+  run.monitor.pause();
+  const script = async (host: string, text: string): Promise<string> => {
+    const terminal = new CapturingTerminal();
+    await run.solve(`ssh ${host} ${quote(text)}`, terminal, AbortSignal.timeout(REPAIR_MS));
+    return terminal.stdout.toString();
+  };
+  return { ...clusterOf(run), script };
+}
 
 export async function expectSameAsReal(run: DrillRun, real: Observation, expect: ExpectStatic): Promise<void> {
   const [cluster, incident] = [clusterOf(run), run.drill.incidents!.find(isIncident)!];

@@ -1,14 +1,16 @@
 /** Real hosts with the layout of On call, and one incident on them: its cause, its observation and its repair. */
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { expect, vi } from "vitest";
 import { quote } from "../../core/base/text/shell-quote.ts";
 import type { Incident, Layout } from "../../core/drills/format/incidents/incident.ts";
 import { HAPROXY_CONFIG, haproxyConfig, keepalivedConfig } from "../../core/hosts/apiserver/load-balancer.ts";
 import { clueLines, logsWithClue } from "../incidents/clue.ts";
 import { type Cluster, type Observation, RESOURCES } from "../incidents/cluster.ts";
+import type { DiagnosedCluster } from "../incidents/diagnosed.ts";
 import { plainWords, withLabNames } from "../incidents/plain-words.ts";
 import { awaitConsequences, isHealthy, settledState, type State } from "../incidents/state.ts";
+import { buildCliArchive, cliArchiveIn } from "../installers/cli-archive.ts";
 import { HOSTS, type Layout as HostsLayout, type RealHosts } from "./real-hosts.ts";
 
 const ENDPOINT = { host: "10.77.0.100", port: 8443 };
@@ -44,7 +46,7 @@ export function layoutOfHosts(hosts: RealHosts): Layout {
   };
 }
 
-export class IncidentHosts implements Cluster {
+export class IncidentHosts implements DiagnosedCluster {
   readonly layout: Layout;
 
   constructor(private readonly hosts: RealHosts) {
@@ -75,10 +77,29 @@ export class IncidentHosts implements Cluster {
   /** Returns to the saved disks if an earlier incident has left damage. Empties the journals, and resets back-offs. */
   async reset(): Promise<void> {
     const { hosts, layout } = this;
-    if (!(await this.becomesHealthy(60_000))) await this.restore();
+    await this.restoreIfBroken();
     const restart = "journalctl -q --rotate --vacuum-time=1s; systemctl reset-failed; systemctl restart kubelet";
     const wait = "until curl -sf http://127.0.0.1:10248/healthz; do sleep 0.5; done; sleep 2";
     await Promise.all(Object.keys(layout.addresses).map((host) => hosts.run(host, `${restart}; ${wait}`)));
+  }
+
+  /** @returns whether it had to return to the saved disks */
+  async restoreIfBroken(): Promise<boolean> {
+    const isBroken = !(await this.becomesHealthy(60_000));
+    if (isBroken) await this.restore();
+    return isBroken;
+  }
+
+  /** Installs the command-line archive on every host. INSTALLERS can name a directory that has it. */
+  async installArchive(): Promise<void> {
+    const { hosts, layout } = this;
+    const made = process.env["INSTALLERS"];
+    const archive =
+      made === undefined ? buildCliArchive(join(hosts.workstationHome, "archive")) : cliArchiveIn(resolve(made));
+    const install =
+      "rm -rf /opt/quorum-lab-cli && tar -xz -C /opt && ln -sf /opt/quorum-lab-cli/bin/quorum-lab /usr/local/bin";
+    for (const host of Object.keys(layout.addresses))
+      await hosts.run("workstation", `ssh ${host} ${quote(install)} < ${archive}`);
   }
 
   async restore(): Promise<void> {
@@ -91,7 +112,7 @@ export class IncidentHosts implements Cluster {
     const { host, clue, alert, resolved, fingerprint } = incident;
     expect(await this.fires(incident), `${alert.name} fires on a healthy cluster`).toBe(false);
     const earlier = await clueLines(this, incident);
-    await this.runScript(host, `set -e\n${incident.breakScript}`);
+    await this.script(host, `set -e\n${incident.breakScript}`);
     const line = await vi
       .waitUntil(async () => (await clueLines(this, incident)).find((one) => !earlier.includes(one)), SYMPTOM)
       .catch(() => undefined);
@@ -113,7 +134,7 @@ export class IncidentHosts implements Cluster {
   /** Repairs the incident, and confirms that the cluster has recovered. */
   async repair(incident: Incident): Promise<void> {
     const { host, resolved, alert } = incident;
-    await this.runScript(host, incident.repairScript);
+    await this.script(host, incident.repairScript);
     const { state, isSettled } = await settledState(this, { steadyMs: 0, limitMs: 120_000, accepts: isHealthy });
     expect(isSettled, `the cluster recovers: ${JSON.stringify(state, null, 1)}`).toBe(true);
     await vi.waitFor(async () => {
@@ -130,7 +151,7 @@ export class IncidentHosts implements Cluster {
     return (await this.run(other, alert.fires)).status === 0;
   }
 
-  private runScript(host: string, script: string): Promise<string> {
+  script(host: string, script: string): Promise<string> {
     return this.hosts.run(host, `timeout ${SCRIPT_S} bash -c ${quote(script)}`);
   }
 }

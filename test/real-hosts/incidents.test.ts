@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
 import {
-  catalog,
   chosenIncidents,
   incidentOn,
+  isStaged,
   type Observation,
   observationPath,
   storedObservation,
@@ -20,23 +20,25 @@ function defineTests(hosts: RealHosts, names: readonly string[]): void {
   const cluster = new IncidentHosts(hosts);
   beforeAll(() => cluster.prepare(), LIMIT_MS);
 
-  // The others would change the clock, the swap or the disk, which the hosts share with this computer.
-  const staged = names.filter((name) => !/^not-compared:/m.test(catalog.files(name).texts.get("incident.md")!));
-  it.for(staged)("%s shows its alert and its clue, and is repaired", { timeout: LIMIT_MS }, async (name) => {
-    const incident = incidentOn(cluster.layout, name);
-    await cluster.reset();
-    const [observed] = await Promise.allSettled([cluster.observe(incident, process.env["INCIDENT_LOGS"])]);
-    const [repaired] = await Promise.allSettled([cluster.repair(incident)]);
-    if (repaired.status === "rejected") await cluster.restore();
-    if (observed.status === "rejected") throw observed.reason;
-    if (repaired.status === "rejected") throw repaired.reason;
+  it.for(names.filter(isStaged))(
+    "%s shows its alert and its clue, and is repaired",
+    { timeout: LIMIT_MS },
+    async (name) => {
+      const incident = incidentOn(cluster.layout, name);
+      await cluster.reset();
+      const [observed] = await Promise.allSettled([cluster.observe(incident, process.env["INCIDENT_LOGS"])]);
+      const [repaired] = await Promise.allSettled([cluster.repair(incident)]);
+      if (repaired.status === "rejected") await cluster.restore();
+      if (observed.status === "rejected") throw observed.reason;
+      if (repaired.status === "rejected") throw repaired.reason;
 
-    const [before, now] = [storedObservation(name), observed.value];
-    writeFileSync(observationPath(name), `${JSON.stringify(now, null, 2)}\n`);
-    if (before?.fingerprint !== now.fingerprint) return;
-    const outcomeOf = (one: Observation) => ({ ...withoutChance(one, now), clue: one.clue.line });
-    expect(outcomeOf(now), "the same scripts have the same outcome").toEqual(outcomeOf(before));
-  });
+      const [before, now] = [storedObservation(name), observed.value];
+      writeFileSync(observationPath(name), `${JSON.stringify(now, null, 2)}\n`);
+      if (before?.fingerprint !== now.fingerprint) return;
+      const outcomeOf = (one: Observation) => ({ ...withoutChance(one, now), clue: one.clue.line });
+      expect(outcomeOf(now), "the same scripts have the same outcome").toEqual(outcomeOf(before));
+    },
+  );
 }
 
 const names = chosenIncidents();

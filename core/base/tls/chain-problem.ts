@@ -114,7 +114,8 @@ export function certificatesIn(pem: string | Buffer | undefined): X509Certificat
   );
 }
 
-function pathToAuthority(
+/** @returns undefined unless one of the authorities has signed the first certificate, directly or through the others */
+export function pathToAuthority(
   presented: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): X509Certificate[] | undefined {

@@ -1,6 +1,8 @@
 /** Reads the flags of etcd and the API server from units, manifests and configuration files. */
 export { type ConfigFiles, readConfigFiles, readGivenConfig } from "./files.ts";
 export {
+  commandSettings,
+  documentSettings,
   flagsOf,
   isTrue,
   type Mount,

@@ -1,120 +1,86 @@
-/** Finds out why etcd or a control plane is down, from logs and data directories. */
-import { BackupError, type InputOptions } from "../etcd-files/index.ts";
-import type { Cause, DiagnosisReport, DirectoryReport } from "../../contract/diagnosis/report.ts";
-import type { DetectedPlatform, Platform } from "../../contract/diagnosis/platforms.ts";
-import type { Directory } from "../data-directory/index.ts";
-import type { Copy } from "./directories/copies.ts";
-import { diagnoseDirectories } from "./directories/index.ts";
-import { Host } from "./host/host.ts";
-import { readHost } from "./host/index.ts";
-import type { Installation } from "./host/installation.ts";
+/** Finds out why a control plane is down: on a host, or from its collected observations, logs and data directories. */
+import { runHostScript } from "../../base/platform/host-process/host-script.ts";
+import { rootIn } from "../../base/platform/confinement/server-process.ts";
+import type { DiagnosisReport } from "../../contract/diagnosis/report.ts";
+import { BackupError } from "../etcd-files/index.ts";
+import { chainReport } from "./chain/index.ts";
+import { ExaminedHost } from "./chain/model/examined-host.ts";
+import { HostFacts } from "./chain/model/host-facts.ts";
+import { observationScript } from "./chain/observe/script.ts";
+import { Transcript } from "./chain/observe/transcript.ts";
+import { withFindings } from "./chain/stored-findings.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";
-import type { History } from "./logs/history.ts";
-import { diagnoseLogs } from "./logs/index.ts";
-import type { MemberLog } from "./logs/member-log.ts";
-import type { Observation } from "./logs/observation.ts";
-import { detectPlatform, platformQuestion, type Sign } from "./logs/platform.ts";
-import { mergeCauses } from "./merge.ts";
-import { concludeRisks } from "./risk.ts";
+import { type Options, reportOf, reportOnOwnEtcd } from "./report.ts";
 
-type Options = Omit<InputOptions, "name"> & { readonly platform?: Platform | undefined };
+const NEEDS_ROOT =
+  "cannot read the settings and logs of this host's control plane. Run it as root, for example with sudo.";
 
 /** @throws BackupError if an input cannot be opened or none is of use; or the signal's reason */
 export async function diagnose(given: readonly DiagnosisInput[], options: Options = {}): Promise<DiagnosisReport> {
   const inputs = new Inputs(options);
   try {
     for (const input of given) await inputs.add(input);
-    if (inputs.logs.length + inputs.members.length === 0) throw new BackupError("unsupported", inputs.notes.join(" "));
-    return await reportOf(inputs, options);
+    const { logs, members, transcripts, notes } = inputs;
+    if (logs.length + members.length + transcripts.length === 0) throw new BackupError("unsupported", notes.join(" "));
+    if (transcripts.length === 0) return await reportOf(inputs, options);
+    for (const transcript of transcripts)
+      requireRoot(
+        new ExaminedHost(new HostFacts(transcript)),
+        "these observations were not collected as root. Collect them again, as in `ssh HOST sudo sh`.",
+      );
+    const others = logs.length + members.length > 0 ? await reportOf(inputs, options) : undefined;
+    const report = await chainReport(
+      transcripts.map((transcript) => ({ transcript })),
+      options,
+      others,
+    );
+    return others === undefined ? { ...report, notes } : report;
   } finally {
     inputs.close();
   }
 }
 
-/** Finds the inputs by itself. @throws BackupError if it can read none; or the signal's reason */
-export async function diagnoseHost(options: Options = {}, host = new Host()): Promise<DiagnosisReport> {
-  const inputs = new Inputs(options);
+export interface Examination {
+  readonly report: DiagnosisReport;
+  /** the text for `diagnose FILE`, without keys, tokens or data */
+  readonly collected: string;
+}
+
+/** Examines the host of this process. @throws BackupError if it has nothing to examine; or the signal's reason */
+export async function diagnoseHost(options: Options & { readonly isOffline: boolean }): Promise<Examination> {
+  if (process.platform !== "linux" && rootIn(process.env) === undefined)
+    throw new BackupError(
+      "unsupported",
+      "only a Linux host can be examined. Run it on the cluster's host, or name collected files, logs or data directories.",
+    );
+  const { stdout } = await runHostScript(observationScript(options.isOffline), options.signal);
+  const seen = Transcript.parse(stdout).withRedactedLogs();
+  const host = new ExaminedHost(new HostFacts(seen));
+  requireRoot(host, NEEDS_ROOT);
+  const ofEtcd = await readEtcd(host, options);
+  const transcript = ofEtcd === undefined ? seen : withFindings(seen, ofEtcd);
+  const report = await chainReport([{ transcript, ofEtcd }], options);
+  const own = { from: `the host ${host.facts.name}`, read: [], notRead: [] };
+  return { report: { ...report, host: report.host ?? own }, collected: transcript.toString() };
+}
+
+/** Files that a user cannot see would look as if they were missing. */
+function requireRoot(host: ExaminedHost, message: string): void {
+  const hasControlPlane = host.all("kubelet", "etcd", "kube-apiserver").length > 0 || host.distribution !== undefined;
+  if (hasControlPlane && host.facts.seen.text("user") !== "0") throw new BackupError("not-found", message);
+}
+
+/** Reading a large data directory takes long, and says nothing about a member that works. */
+async function readEtcd(host: ExaminedHost, options: Options): Promise<DiagnosisReport | undefined> {
+  if (host.get("etcd")?.state === "working") return undefined;
   try {
-    const { installation, report } = await readHost(host, inputs, options);
-    return { ...(await reportOf(inputs, options, installation)), host: report };
-  } finally {
-    inputs.close();
+    return await reportOnOwnEtcd(options);
+  } catch (error) {
+    const hasLinks =
+      host.all("kubelet", "etcd", "kube-apiserver", "haproxy").length > 0 ||
+      host.distribution !== undefined ||
+      host.facts.has("/var/snap/microk8s");
+    if (error instanceof BackupError && hasLinks) return undefined;
+    throw error;
   }
-}
-
-async function reportOf(inputs: Inputs, options: Options, installation?: Installation): Promise<DiagnosisReport> {
-  const memberLogs = installation === undefined ? inputs.logs : inputs.logs.map((log) => placed(log, installation));
-  const hasDirectories = inputs.members.length > 0;
-  let logs = diagnoseLogs(memberLogs, platformOf(inputs, options.platform, installation), hasDirectories);
-  const files = await diagnoseDirectories(inputs.members, options, {
-    logged: logs.members,
-    platform: logs.platform?.id,
-    copyOf: (directory) => copyOf(directory, inputs, logs.running),
-    areInPlace: installation !== undefined,
-    areDown: inputs.logs.length > 0 && logs.running.length === 0,
-  });
-  if (files.platform !== undefined) logs = diagnoseLogs(memberLogs, files.platform, hasDirectories);
-  const { causes: merged, notes } = mergeCauses(files.causes, logs.causes, files.directories);
-  const question = logs.platform === undefined ? platformQuestion(inputs.logs) : undefined;
-  const causes = concludeRisks(merged, files.intact).map((cause) =>
-    question === undefined ? cause : { ...cause, fix: [{ text: question, command: "" }, ...cause.fix] },
-  );
-  return {
-    verdict: verdictOf(causes[0], logs.observation, files.directories),
-    causes,
-    symptoms: logs.symptoms,
-    ...(logs.platform && { platform: logs.platform }),
-    ...(causes.length === 0 && { next: logs.next }),
-    logs: logs.logs,
-    directories: files.directories,
-    ...(files.comparison === undefined ? {} : { comparison: files.comparison }),
-    notes: [...new Set([...notes, ...logs.notes, ...files.notes, ...inputs.notes])],
-  };
-}
-
-/** A log has the paths in etcd's container, but commands need those on the host. */
-function placed(log: MemberLog, { data, wal }: Installation): MemberLog {
-  return { ...log, facts: { ...log.facts, dataDirectory: data, ...(wal && { walDirectory: wal }) } };
-}
-
-/** Only a log from the same directory or archive counts. Any other may be older than the damage. */
-function copyOf({ files, id }: Directory, { bundles }: Inputs, running: readonly History[]): Copy | undefined {
-  const isIt = ({ name }: Directory["files"]): boolean => name === files.name;
-  const bundle = bundles.find(({ members }) => members.some(isIt));
-  if (bundle === undefined) return undefined;
-  if (bundle.incomplete.some(isIt)) return "incomplete";
-  const isItsLog = ({ logs, facts }: History): boolean =>
-    logs.some((log) => bundle.logs.includes(log)) &&
-    (facts.id === undefined ? bundle.members.length === 1 : facts.id === id);
-  return running.some(isItsLog) ? "of-running-member" : undefined;
-}
-
-/** The path of a data directory is a sign too. */
-function platformOf(
-  { logs, members }: Inputs,
-  chosen: Platform | undefined,
-  installation: Installation | undefined,
-): DetectedPlatform | undefined {
-  if (chosen !== undefined) return { id: chosen, from: "" };
-  if (installation?.platform !== undefined) return { id: installation.platform, from: installation.from };
-  return detectPlatform([...logs, ...members.map(({ name }) => ({ file: name, facts: {}, signs: new Set<Sign>() }))]);
-}
-
-function verdictOf(
-  cause: Cause | undefined,
-  observation: Observation | undefined,
-  directories: readonly DirectoryReport[],
-): string {
-  if (cause !== undefined) return cause.summary;
-  const files = directories.length === 0 ? "" : aboutFiles(directories);
-  const { text = "", isSymptom = false } = observation ?? {};
-  return (isSymptom ? [text, files] : ["No cause found.", files, text]).filter((part) => part !== "").join(" ");
-}
-
-function aboutFiles(directories: readonly DirectoryReport[]): string {
-  const doubtful = directories.find(({ starts, running }) => starts !== "yes" && !running);
-  if (doubtful !== undefined) return `${doubtful.path}: ${doubtful.reason}`;
-  const running = directories.find((one) => one.running);
-  if (running !== undefined) return `${running.path} was not checked, because etcd was writing to it.`;
-  return `Nothing in the data ${directories.length === 1 ? "directory" : "directories"} keeps etcd from starting.`;
 }

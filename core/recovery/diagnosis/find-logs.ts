@@ -26,6 +26,7 @@ import {
 import { goError } from "../../base/platform/errno-text.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import type { BackupContainer } from "../../contract/backups/report.ts";
+import { isTranscript, Transcript } from "./chain/observe/transcript.ts";
 import { isRelevant, type MemberLog } from "./logs/member-log.ts";
 import { readLog } from "./logs/read-log.ts";
 import { LineBudget, ShortLinesError } from "./logs/reading/line-budget.ts";
@@ -37,6 +38,8 @@ const BYTES_PER_SHORT_LINE = 8192;
 const CONTAINERS_MAX = 5;
 const DEPTH_MAX = 12;
 const LOGS_MAX = 500;
+const TRANSCRIPT_BYTES_MAX = 64 * 1024 ** 2;
+const TRANSCRIPTS_MAX = 100;
 const NAME_LENGTH_MAX = 1024;
 const JOURNAL_SIGNATURE = "LPKSHHRH";
 
@@ -59,6 +62,7 @@ const nameIn = (archive: string, entry: string): string =>
 
 export class LogSearch {
   readonly logs: MemberLog[] = [];
+  readonly transcripts: Transcript[] = [];
   readonly notes: string[] = [];
   /** why files were not read, a sentence each */
   readonly skipped: string[] = [];
@@ -144,6 +148,8 @@ export class LogSearch {
         this.skipped.push(
           `${name} is an etcd snapshot or database. Check it with \`quorum-lab backup check\`, or name the whole data directory.`,
         );
+      else if (encoding !== undefined && isTranscript(new TextDecoder(encoding).decode(head)))
+        await this.transcript(chunks, encoding);
       else if (encoding !== undefined)
         await this.log(file === undefined ? chunks : this.counted(chunks), name, encoding);
       else if (!isContainer(format)) this.skip(format, name);
@@ -155,6 +161,16 @@ export class LogSearch {
     } finally {
       await chunks.close();
     }
+  }
+
+  private async transcript(chunks: Chunks, encoding: string): Promise<void> {
+    const decoder = new TextDecoder(encoding);
+    let text = "";
+    for await (const chunk of chunks)
+      if ((text += decoder.decode(chunk, { stream: true })).length > TRANSCRIPT_BYTES_MAX)
+        throw new BackupError("too-large", "it is too large for the observations of one host.");
+    if (this.transcripts.push(...Transcript.parseAll(text)) > TRANSCRIPTS_MAX)
+      throw new BackupError("too-large", `it has the observations of more than ${TRANSCRIPTS_MAX} hosts.`);
   }
 
   private async log(chunks: Chunks, name: string, encoding: string): Promise<void> {

@@ -4,6 +4,7 @@ import { Readable } from "node:stream";
 import { BackupError, type InputOptions, type MemberFiles, readPipe, withTemporaryFiles } from "../etcd-files/index.ts";
 import { openDataDirectories } from "../data-directory/index.ts";
 import { plural } from "../../base/text/numbers.ts";
+import type { Transcript } from "./chain/observe/transcript.ts";
 import { LogSearch } from "./find-logs.ts";
 import { isRecognized, isRelevant, type MemberLog } from "./logs/member-log.ts";
 
@@ -39,6 +40,8 @@ function withoutKnownMessages(logs: readonly MemberLog[], name: string): string[
 export class Inputs {
   readonly logs: MemberLog[] = [];
   readonly members: MemberFiles[] = [];
+  /** the collected observations of hosts */
+  readonly transcripts: Transcript[] = [];
   readonly notes: string[] = [];
   readonly bundles: Bundle[] = [];
   private readonly opened: { close(): void }[] = [];
@@ -63,10 +66,11 @@ export class Inputs {
       this.notes.push(...found.problems);
     }
     this.members.push(...members);
+    this.transcripts.push(...search.transcripts);
     this.bundles.push({ logs: search.logs, members, incomplete });
     // Among many files, most are not etcd's.
     this.logs.push(...search.logs.filter((log) => !search.isCollection || isRelevant(log)));
-    if (search.isCollection && this.logs.length + this.members.length === before)
+    if (search.isCollection && this.logs.length + this.members.length + search.transcripts.length === before)
       this.notes.push(
         `${name} has no log of etcd, and no file of a data directory. If it should be a data directory, check that its volume is mounted, and diagnose the member's log.`,
       );

@@ -1,4 +1,5 @@
 /** A diagnosis as text for a terminal. Its first line is the verdict. */
+import { roughDuration } from "../../base/text/duration.ts";
 import { plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type {
@@ -11,6 +12,7 @@ import type {
   LogReport,
   Symptom,
 } from "../../contract/diagnosis/report.ts";
+import { type ChainReport, LINK_STATES, LINK_TITLES } from "../../contract/diagnosis/chain.ts";
 import { fixBranches } from "../../contract/diagnosis/fix-branches.ts";
 import { platformText } from "../../contract/diagnosis/platforms.ts";
 import { stepLines, TEXT_WIDTH, wrapped } from "../procedures/index.ts";
@@ -29,6 +31,7 @@ const STARTS: Readonly<Record<DirectoryReport["starts"], string>> = {
 /** @param withAlternatives also prints the other cases of the likeliest fix, and the fixes of further causes */
 export function diagnosisText(report: DiagnosisReport, withAlternatives = false): string {
   const { verdict, causes, symptoms, platform, host, next, logs, directories, comparison, notes } = report;
+  if (report.chains !== undefined) return textOf(chainBlocks(report, report.chains, withAlternatives));
   const [first, ...further] = causes;
   const heading = [
     verdict,
@@ -54,7 +57,65 @@ export function diagnosisText(report: DiagnosisReport, withAlternatives = false)
     section("Logs", logs.map(logLine)),
     section("Notes", notes.flatMap(bullet)),
   ];
-  return blocks.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join("\n")}\n`)).join("\n");
+  return textOf(blocks);
+}
+
+const textOf = (blocks: readonly (readonly string[])[]): string =>
+  blocks.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join("\n")}\n`)).join("\n");
+
+/** One line for each link, and then each broken link with its fix. */
+function chainBlocks(report: DiagnosisReport, chains: readonly ChainReport[], withAlternatives: boolean): string[][] {
+  const { verdict, causes, symptoms, host, next, directories, comparison, notes } = report;
+  const width = Math.max(...Object.values(LINK_TITLES).map(({ length }) => length));
+  const linesOf = ({ host, observedAt, links }: ChainReport): string[] => [
+    plainLine(`${host}, at ${new Date(observedAt).toISOString().slice(0, 19).replace("T", " ")} UTC`),
+    ...links.map(({ link, state, detail }) => {
+      const word = state === "broken" ? "BROKEN" : LINK_STATES[state];
+      const rest = detail === "" ? "" : state === "waiting" ? ` ${detail}` : ` (${detail})`;
+      return `  ${LINK_TITLES[link].padEnd(width)}  ${word}${plainLine(rest)}`;
+    }),
+  ];
+  const warnings = chains.flatMap(({ host, warnings }) =>
+    warnings.map((one) => (chains.length > 1 ? `${host}: ${one}` : one)),
+  );
+  return [
+    [plainLine(verdict)],
+    ...chains.map(linesOf),
+    ...causes.flatMap((cause, at) => linkBlocks(cause, at === 0, withAlternatives)),
+    section("Warnings", warnings.flatMap(bullet)),
+    section("Next", next === undefined ? [] : stepLines(next, "  ")),
+    section("Symptoms and other messages", symptoms.flatMap(symptomLines)),
+    section("Data directories", directories.flatMap(directoryLines)),
+    section("Comparison", comparison?.details.flatMap(bullet) ?? []),
+    section("Notes", [...(host?.notRead ?? []).map((one) => `Not read: ${one}`), ...notes].flatMap(bullet)),
+  ];
+}
+
+function linkBlocks(cause: Cause, isFirst: boolean, withAlternatives: boolean): string[][] {
+  const { id, link, host, place, summary, harmless, dataAtRisk, risk, avoid, fix } = cause;
+  const title =
+    link === undefined ? "Also" : `${isFirst ? "First broken link" : "Also broken"}: ${LINK_TITLES[link]}, on ${host!}`;
+  return [
+    [
+      plainLine(title),
+      ...wrapped("  ", summary),
+      ...[`Cause: ${id}`, ...(place ? [`Where: ${place}`] : [])].map((line) => `  ${plainLine(line)}`),
+    ],
+    section("Evidence", evidenceLines(cause)),
+    harmless ? [] : section(`Data at risk: ${dataAtRisk}`, wrapped("  ", risk)),
+    harmless && !isFirst ? [] : section("What not to do", avoid.flatMap(bullet)),
+    ...fixBlocks(withAlternatives ? fix : fix.filter(isLikeliest)),
+    withAlternatives ? [] : omitted(cause, []),
+  ];
+}
+
+function fixBlocks(fix: readonly FixStep[]): string[][] {
+  return fixBranches("Fix", fix).map((branch) =>
+    section(
+      branch.title,
+      branch.steps.flatMap((step, index) => stepLines(step, `${String(branch.start + index).padStart(3)}. `)),
+    ),
+  );
 }
 
 /** They are in the heading, because a verdict from a part of the evidence means less. */
@@ -94,12 +155,7 @@ function causeBlocks(title: readonly string[], cause: Cause, alternatives: strin
     section(`Data at risk: ${dataAtRisk}`, wrapped("  ", risk)),
     section("What not to do", avoid.flatMap(bullet)),
   ];
-  const steps = fixBranches("Fix", fix).map((branch) =>
-    section(
-      branch.title,
-      branch.steps.flatMap((step, index) => stepLines(step, `${String(branch.start + index).padStart(3)}. `)),
-    ),
-  );
+  const steps = fixBlocks(fix);
   // The fix has a title, and then its first step.
   const fits =
     rowsOf([heading, shown, ...warnings]) + 2 <= FIRST_SCREEN &&
@@ -126,9 +182,10 @@ function bullet(text: string): string[] {
   return wrapped("  - ", text);
 }
 
-function evidenceLine({ file, line, offset, text }: Evidence): string {
+function evidenceLine({ file, line, offset, text, ageSeconds }: Evidence): string {
   const place = line === undefined ? (offset === undefined ? "" : `, offset ${offset}`) : `:${line}`;
-  return plainLine(`${file}${place}: ${text}`);
+  const age = ageSeconds === undefined ? "" : ` (${roughDuration(ageSeconds * 1000)} ago)`;
+  return plainLine(`${file}${place}${age}: ${text}`);
 }
 
 function symptomLines({ summary, count, evidence }: Symptom): string[] {

@@ -90,7 +90,7 @@ const certificateAdvice: Adviser = ({ situation: { platform } }) =>
   outsideEtcd(platform, "renew-control-planes", [checkCertificates(platform), ...renewal(platform)]);
 
 /** https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/#kubelet-client-cert */
-const newKubeletCertificate = (platform: Platform | undefined): FixStep[] => [
+export const newKubeletCertificate = (platform: Platform | undefined): FixStep[] => [
   step(
     sentences(
       "On a control-plane host, check the clock and the other certificates. If they have expired too, run `kubeadm certs renew all` first.",

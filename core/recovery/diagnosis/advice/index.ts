@@ -63,6 +63,10 @@ export function adviceFor(
   });
 }
 
+/** For a problem that was observed on a host, and that no log shows. */
+export const adviceWithoutLog = (id: ProblemId, situation: Situation): Advice =>
+  ADVISERS[id]({ facts: {}, situation, errors: "", topic: "" });
+
 /** On the other platforms, etcd may serve any program. */
 const GENERAL_PURPOSE: readonly (Platform | undefined)[] = [undefined, "systemd", "bitnami", "compose"];
 

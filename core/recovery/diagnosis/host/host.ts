@@ -1,17 +1,13 @@
 /** Reads the computer that `diagnose` runs on. Paths are the host's own. */
-import { execFile } from "node:child_process";
 import { readdirSync, readlinkSync, type Stats, statSync } from "node:fs";
 import { posix } from "node:path";
-import { promisify } from "node:util";
-import { rootIn } from "../../../base/platform/confinement/server-process.ts";
-import { goError } from "../../../base/platform/errno-text.ts";
+import { runHostScript } from "../../../base/platform/host-process/host-script.ts";
 import { InputError } from "../../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../../base/platform/node/input-file.ts";
 import type { SystemFiles } from "../../../base/systemd/unit-search.ts";
+import { quote } from "../../../base/text/shell-quote.ts";
 import { isSystemError } from "../../etcd-files/index.ts";
 import { journalArguments } from "../../procedures/index.ts";
-
-const JOURNAL_BYTES_MAX = 256 * MEBIBYTE;
 
 export type Journal = { readonly text: string } | { readonly problem: string };
 
@@ -74,16 +70,8 @@ export class Host {
 }
 
 async function runJournalctl(unit: string, signal?: AbortSignal): Promise<Journal> {
-  // It would start the real computer's program, outside the lab.
-  if (rootIn(process.env) !== undefined)
-    return { problem: `on a lab's host, pipe it into \`quorum-lab diagnose - DATA_DIR\`` };
-  try {
-    const options = { maxBuffer: JOURNAL_BYTES_MAX, ...(signal && { signal }) };
-    const { stdout } = await promisify(execFile)("journalctl", [...journalArguments(unit), "--quiet"], options);
-    return stdout === "" ? { problem: "it shows no entries" } : { text: stdout };
-  } catch (error) {
-    signal?.throwIfAborted();
-    const [message] = ((error as { stderr?: string }).stderr ?? "").split("\n");
-    return { problem: message?.replace(/\.$/, "") || goError(error) };
-  }
+  const command = ["journalctl", ...journalArguments(unit), "--quiet"].map(quote).join(" ");
+  const { status, stdout, stderr } = await runHostScript(command, signal);
+  if (status !== 0) return { problem: stderr.split("\n")[0]!.replace(/\.$/, "") || `it exited with ${status}` };
+  return stdout === "" ? { problem: "it shows no entries" } : { text: stdout };
 }

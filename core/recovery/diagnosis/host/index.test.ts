@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { TestBackups } from "../../backup/testing/backups.ts";
 import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
-import { diagnoseHost } from "../diagnose.ts";
+import { reportOnOwnEtcd } from "../report.ts";
 import { failure, sample, start } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
 import { Host } from "./host.ts";
@@ -57,7 +57,7 @@ async function hostWith({ files = {}, data = [], links = {}, journals = {} }: Tr
   );
 }
 
-const reportOn = async (tree: Tree): Promise<DiagnosisReport> => diagnoseHost({}, await hostWith(tree));
+const reportOn = async (tree: Tree): Promise<DiagnosisReport> => reportOnOwnEtcd({}, await hostWith(tree));
 const commandsOf = ({ causes }: DiagnosisReport): string =>
   causes.flatMap(({ fix }) => fix.map(({ command }) => command)).join("\n");
 
@@ -244,7 +244,7 @@ describe.skipIf(process.platform === "win32")("diagnose without arguments", () =
   it("does not take the path in a container for a path on the host", async () => {
     const host = await hostWith({ ...running("/volume"), data: ["/volume", "/etcd-data"] });
     host.link = (path) => (path.endsWith("/8") ? "/etcd-data/member/snap/db" : undefined);
-    await expect(diagnoseHost({}, host)).rejects.toThrow(/process 7 runs in a container.* name its volume/);
+    await expect(reportOnOwnEtcd({}, host)).rejects.toThrow(/process 7 runs in a container.* name its volume/);
   });
 
   it("falls back on the default directory, and says how to add the log", async () => {
@@ -253,7 +253,9 @@ describe.skipIf(process.platform === "win32")("diagnose without arguments", () =
   });
 
   it("says what it looked for, if it finds nothing", async () => {
-    await expect(reportOn({})).rejects.toThrow(/^found no etcd on this host. It looked for .*`quorum-lab diagnose -`/);
+    await expect(reportOn({})).rejects.toThrow(
+      /^found no etcd on this host, and no kubelet. It looked for .*`quorum-lab diagnose -`/,
+    );
     await expect(reportOn({ files: { [MANIFEST]: manifest("/data") } })).rejects.toThrow(
       /^found etcd from the manifest .* no log or data.*journalctl -u kubelet: it shows no entries.*\/data\/member is missing/,
     );

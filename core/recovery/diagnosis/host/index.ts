@@ -10,9 +10,9 @@ import type { Installation } from "./installation.ts";
 import { findProcesses } from "./processes.ts";
 
 const DEFAULT_DATA = LOCATIONS.systemd.data;
-const NOT_FOUND = `found no etcd on this host. It looked for a static pod (${MANIFESTS}, ${POD_LOGS}), the unit etcd.service, K3s, RKE2, k0s, a process named etcd, and ${DEFAULT_DATA}.`;
+const NOT_FOUND = `found no etcd on this host, and no kubelet. It looked for a static pod (${MANIFESTS}, ${POD_LOGS}), the unit etcd.service, K3s, RKE2, k0s, a process named etcd, and ${DEFAULT_DATA}.`;
 const NAME_THEM =
-  "Run it on a member's host, or name logs or data directories. For a piped log, run `quorum-lab diagnose -`.";
+  "Run it on a host of the cluster, or name logs or data directories. For a piped log, run `quorum-lab diagnose -`.";
 const NEEDS_ROOT = "Run it as root, for example with sudo.";
 
 export interface ReadHost {

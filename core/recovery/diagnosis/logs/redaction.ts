@@ -100,6 +100,9 @@ function withoutSecrets(text: string): string {
   return SECRETS.reduce((result, pattern) => result.replace(pattern, `$1${HIDDEN}`), searched);
 }
 
+/** A whole line of a log, for a file that leaves its host. */
+export const redactedLine = (line: string): string => withoutSecrets(withoutPayload(line));
+
 function shownFields(record: string): string[] {
   const fields = SHOWN_FIELDS.map((name) => [name, field(record, name)]);
   // This field can also have the variable's value.

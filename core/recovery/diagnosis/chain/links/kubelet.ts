@@ -1,0 +1,132 @@
+/** The kubelet: its unit, its settings, and whether it reports its node as ready. */
+import { posix } from "node:path";
+import { quote } from "../../../../base/text/shell-quote.ts";
+import { textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
+import { MANIFESTS, step } from "../../../procedures/index.ts";
+import { newKubeletCertificate } from "../../advice/control-plane.ts";
+import { jsonOf } from "../model/answers.ts";
+import type { Component } from "../model/component.ts";
+import { type ExaminedHost, type LinkCheck, type Outcome, waitingFor, working } from "../model/examined-host.ts";
+import { placeOf } from "../model/host-facts.ts";
+import { Kubeconfig } from "../model/kubeconfig.ts";
+import { lastErrors, quoted } from "../model/log-lines.ts";
+import { explainClient } from "./clients.ts";
+import { reportFailure, startProblem, staticPods } from "./failure.ts";
+import { closedPort } from "./firewall.ts";
+import { editAndApply, restart } from "./fixes.ts";
+import { checkNamedFiles } from "./named-files.ts";
+
+/** The controller manager's grace period for a node's heartbeat. */
+const HEARTBEAT_MS = 50_000;
+
+export const checkKubelet: LinkCheck = (host) => {
+  const kubelet = host.get("kubelet");
+  if (kubelet === undefined) return undefined;
+  const kubeconfig = Kubeconfig.at(host.facts, kubelet.pathOf("kubeconfig"));
+  checkNamedFiles(host, kubelet);
+  checkPodPath(host, kubelet);
+  if (kubeconfig !== undefined) checkClientFile(host, kubelet, kubeconfig);
+  if (kubelet.state === "failing") {
+    // A kubelet that was stopped does not wait for the runtime.
+    const isStopped = kubelet.unit!.properties["ActiveState"] === "inactive";
+    const outcome = (isStopped ? undefined : host.waiting("runtime")) ?? startProblem(host, kubelet);
+    if (outcome === undefined) reportFailure(host, kubelet);
+    return outcome ?? working("");
+  }
+  const answer = kubeconfig?.answer;
+  if (answer === undefined)
+    return (
+      host.waiting("kubelet") ?? (kubelet.state === "working" ? working("its node was not checked") : host.unknown())
+    );
+  if (host.waiting("kubelet") !== undefined) return host.waiting("kubelet");
+  if (answer.failure === undefined)
+    return checkNode(host, kubelet, Date.parse(textAt(jsonOf(answer), "spec.renewTime")));
+  if (!/NotFound/.test(answer.evidence.text))
+    return explainClient(host, kubeconfig!, kubelet) ?? working("but it reaches no API server");
+  host.report({
+    link: "kubelet",
+    id: "node-missing",
+    summary: "The kubelet runs, but the cluster does not have its node.",
+    place: `node ${host.facts.name}`,
+    evidence: [answer.evidence],
+    fix: restart(kubelet),
+  });
+  return working("");
+};
+
+function checkPodPath(host: ExaminedHost, kubelet: Component): void {
+  const path = kubelet.setting("pod-manifest-path", "staticPodPath");
+  const isElsewhere = host.manifests.some(({ file }) => posix.dirname(file) !== host.manifestDirectory);
+  if (host.manifests.length === 0 || (path === undefined ? kubelet.config?.value === undefined : !isElsewhere)) return;
+  const line = kubelet.lineOf("pod-manifest-path", "staticPodPath");
+  host.report({
+    link: "kubelet",
+    id: "static-pod-path-wrong",
+    summary: `The kubelet reads static pods from ${path ? path : "no directory"}, but the manifests are in ${MANIFESTS}.`,
+    place: placeOf(line),
+    evidence: [line],
+    affects: staticPods(host),
+    atStart: true,
+    fix: editAndApply(kubelet, line, `set staticPodPath to ${MANIFESTS}.`),
+  });
+}
+
+function checkClientFile(host: ExaminedHost, kubelet: Component, kubeconfig: Kubeconfig): void {
+  const { facts } = host;
+  const path = kubeconfig.pathOf("client-certificate");
+  if (path === undefined || !facts.lacks(path)) return;
+  const issued = [...facts.paths.keys()]
+    .filter((one) => /\/kubelet-client-\d[\d-]+\.pem$/.test(one) && facts.has(one))
+    .sort();
+  const newest = issued.at(-1);
+  host.report({
+    link: "kubelet",
+    id: "file-missing",
+    summary: `The kubelet's client certificate ${path} does not exist.`,
+    place: path,
+    evidence: [
+      kubeconfig.lineOf("client-certificate"),
+      ...(newest ? [facts.about(newest, "This is the newest certificate.")] : []),
+    ],
+    affects: ["kubelet"],
+    fix:
+      newest === undefined
+        ? newKubeletCertificate(host.platform)
+        : [
+            step("Link that name to the newest certificate.", `ln -sfn ${quote(newest)} ${quote(path)}`),
+            ...restart(kubelet),
+          ],
+  });
+}
+
+function checkNode(host: ExaminedHost, kubelet: Component, renewedAt: number): Outcome {
+  const { facts } = host;
+  const conditions = facts.rows("node");
+  const [type, status, message = ""] =
+    conditions.find(([type, status]) => type!.endsWith("Pressure") && status === "True") ??
+    conditions.find(([type, status]) => type === "Ready" && status !== "True") ??
+    [];
+  const isSilent = facts.now - renewedAt > HEARTBEAT_MS;
+  const rule = closedPort(facts, undefined, Number(kubelet.setting("port", "port") ?? 10_250));
+  if (rule !== undefined) host.report({ link: "kubelet", ...rule });
+  if (type === undefined && !isSilent) return working("its node is Ready");
+  const earlier = host.findings.find(({ link }) => link === "host" || link === "runtime");
+  if (earlier !== undefined) return waitingFor(earlier.link);
+  const [eviction] = type?.endsWith("Pressure") ? facts.linesWith(kubelet.files, /evictionHard|eviction-hard/) : [];
+  const seen = isSilent
+    ? { file: "the node's Lease", text: "It was last renewed.", ...facts.age(renewedAt) }
+    : { file: `node ${facts.name}`, text: `${type!} is ${status!}: ${message}` };
+  host.report({
+    link: type?.endsWith("Pressure") && eviction === undefined ? "host" : "kubelet",
+    id: "node-not-ready",
+    summary: isSilent
+      ? "The kubelet runs, but sends no heartbeat for its node."
+      : `The kubelet reports that ${type!} is ${status!}: ${message}`,
+    place: eviction && placeOf(eviction),
+    evidence: [...(eviction ? [eviction] : []), seen, ...lastErrors(kubelet.log).map((line) => quoted(facts, line))],
+    fix: eviction
+      ? editAndApply(kubelet, eviction, "compare its thresholds with what the host has free.")
+      : [step("Correct what the errors name. After a repair, the node needs a few seconds."), ...restart(kubelet)],
+  });
+  return working("");
+}

@@ -1,0 +1,87 @@
+/**
+ * Causes incidents one after another on one cluster, without clearing its logs, and runs `diagnose` on the faulty host.
+ * The same steps run in a lab and on real hosts.
+ */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { expect, vi } from "vitest";
+import type { DiagnosisReport } from "../../core/contract/diagnosis/report.ts";
+import type { Incident } from "../../core/drills/format/incidents/incident.ts";
+import { diagnose } from "../../core/recovery/diagnosis/index.ts";
+import { clueLines } from "./clue.ts";
+import type { Cluster } from "./cluster.ts";
+import { awaitConsequences } from "./state.ts";
+
+const SYMPTOM = { timeout: 90_000, interval: 1500 };
+const RECOVERY = { timeout: 120_000, interval: 4000 };
+const FILE = "/run/observations.txt";
+const SECRETS =
+  /PRIVATE KEY|LS0tLS1CRUdJTi(?:BSU0EgUFJJVkFURS|BFQyBQUklWQVRF|BQUklWQVRF)|eyJ[\w-]{16}|k8s-vip|dGhpcy1pcy10b28tc2hvcnQ/;
+
+export interface DiagnosedCluster extends Cluster {
+  /** Runs a script as root, without the time limit of `run`. @returns its standard output */
+  script(host: string, script: string): Promise<string>;
+}
+
+interface Examined {
+  readonly report: DiagnosisReport;
+  readonly status: number;
+  readonly collected: string;
+}
+
+export async function examine(cluster: DiagnosedCluster, host: string, label: string): Promise<Examined> {
+  const command = `rm -f ${FILE}; quorum-lab diagnose --collect ${FILE} --json; echo "$?"; cat ${FILE}`;
+  const output = await cluster.script(host, command);
+  const [, json = "", status, collected = ""] = /^(\{.*?\})\n(\d+)\n(Quorum Lab .*)$/s.exec(output) ?? [];
+  expect(status, output.slice(0, 2000)).toBeDefined();
+  const directory = process.env["INCIDENT_LOGS"];
+  if (directory !== undefined) {
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, `${label}.txt`), collected);
+  }
+  return { report: JSON.parse(json) as DiagnosisReport, status: Number(status), collected };
+}
+
+/** A report tells the user to run it again while a container starts. */
+const asksToWait = ({ report }: Examined): boolean => /wait for a minute/i.test(report.causes[0]?.fix[0]?.text ?? "");
+
+/** A worker has no etcd, so an incident of etcd's membership shows where its clue is. */
+const faultyHost = ({ host, clue, component }: Incident, { layout }: Cluster): string =>
+  component === "etcd" && !layout.controlPlanes.includes(host) ? clue.host : host;
+
+export async function cause(cluster: DiagnosedCluster, incident: Incident): Promise<void> {
+  const earlier = await clueLines(cluster, incident);
+  await cluster.script(incident.host, `set -e\n${incident.breakScript}`);
+  await vi.waitUntil(async () => (await clueLines(cluster, incident)).some((one) => !earlier.includes(one)), SYMPTOM);
+  await vi.waitUntil(async () => (await cluster.run(incident.other, incident.alert.fires)).status === 0, SYMPTOM);
+  await awaitConsequences();
+}
+
+/** @returns whether the report also names the file or the setting */
+export async function expectNamed(cluster: DiagnosedCluster, incident: Incident): Promise<boolean> {
+  const { name, component, breakScript, repairScript } = incident;
+  await cause(cluster, incident);
+  const run = (): Promise<Examined> => examine(cluster, faultyHost(incident, cluster), `${name}.broken`);
+  let seen = await run();
+  for (let tries = 0; tries < 10 && asksToWait(seen); tries++) seen = await awaitConsequences().then(run);
+  const { report, status, collected } = seen;
+  expect.soft([report.causes[0]?.link, status], `${name}: ${report.verdict}`).toEqual([component, 1]);
+  expect.soft((await diagnose([{ name: "collected", text: collected }])).verdict).toBe(report.verdict);
+  expect.soft(SECRETS.exec(collected)?.[0]).toBeUndefined();
+  const words =
+    report.causes[0]?.place?.split(" ").map((word) => posix.basename(word).replace(/:\d+$|\.service$/, "")) ?? [];
+  const story = [breakScript, repairScript, incident.clue.text, incident.cause].join("\n");
+  return words.some((word) => word.length > 3 && story.includes(word));
+}
+
+export async function expectHealthy(cluster: DiagnosedCluster, incident: Incident): Promise<void> {
+  await vi.waitFor(async () => {
+    const { report, status } = await examine(cluster, faultyHost(incident, cluster), `${incident.name}.repaired`);
+    expect(status, report.verdict).toBe(0);
+  }, RECOVERY);
+}
+
+export async function repair(cluster: DiagnosedCluster, incident: Incident): Promise<void> {
+  await cluster.script(incident.host, `${incident.repairScript}\ntrue`);
+  await vi.waitUntil(async () => (await cluster.run(incident.other, incident.alert.fires)).status !== 0, SYMPTOM);
+}
