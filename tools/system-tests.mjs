@@ -42,7 +42,7 @@ const SYSTEM_TESTS = {
   "core/recovery/cluster-profile": ["rehearsal/"],
   "core/recovery/configuration": RECOVERY,
   "core/recovery/data-directory": RECOVERY,
-  "core/recovery/diagnosis": ["diagnosis/", "salvage/", "drills/printed-fixes", "guides/", "window/diagnosis"],
+  "core/recovery/diagnosis": ["diagnosis/", "incidents/diagnose", "salvage/", "drills/printed-fixes", "guides/", "window/diagnosis"],
   "core/recovery/etcd-files": RECOVERY,
   "core/recovery/findings": [...RECOVERY, "live/"],
   "core/recovery/history": [...HISTORY, "salvage/rollback", "window/backups"],

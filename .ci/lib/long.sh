@@ -99,6 +99,12 @@ long_real_incidents() {
   REAL_HOSTS=new INCIDENTS=all INCIDENT_LOGS=test/results/real-incidents npm test -- test/real-hosts/incidents.test.ts
 }
 
+long_real_diagnose() {
+  require_real_hosts
+  needs project archive_node real_hosts
+  REAL_HOSTS=new INCIDENTS=all INCIDENT_LOGS=test/results/real-diagnose npm test -- test/real-hosts/diagnose-incidents.test.ts
+}
+
 long_incidents() {
   needs project
   INCIDENTS=all INCIDENT_LOGS=test/results/incidents npm test -- test/incidents

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { leaveToNightly } from "../nightly.ts";
 import { chosenIncidents, incidentOn } from "./cluster.ts";
-import { expectHealthy, expectNamed, repair } from "./diagnosed.ts";
+import { expectDiagnosed } from "./diagnosed.ts";
 import { diagnosedLab, withAttempt } from "./in-lab.ts";
 
 const names = chosenIncidents();
@@ -14,10 +14,7 @@ else
       let placed = 0;
       for (const incident of names.map((name) => incidentOn(cluster.layout, name))) {
         process.stderr.write(`${new Date().toISOString().slice(11, 19)} ${incident.name}\n`);
-        const failed = (error: unknown): boolean => (expect.soft(error, incident.name).toBeUndefined(), false);
-        placed += Number(await expectNamed(cluster, incident).catch(failed));
-        await repair(cluster, incident).catch(failed);
-        await expectHealthy(cluster, incident).catch(failed);
+        placed += Number(await expectDiagnosed(cluster, incident));
       }
       expect(placed).toBeGreaterThanOrEqual(Math.floor(0.9 * names.length));
     }),

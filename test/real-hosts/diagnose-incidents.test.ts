@@ -1,7 +1,7 @@
 /** `diagnose`, from the command-line archive, on each incident of the catalog that real hosts can stage. */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { chosenIncidents, incidentOn, isStaged } from "../incidents/cluster.ts";
-import { expectHealthy, expectNamed, repair } from "../incidents/diagnosed.ts";
+import { expectDiagnosed } from "../incidents/diagnosed.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { IncidentHosts, ON_CALL_HOSTS } from "./incident-hosts.ts";
 import { describeOnRealHosts, type RealHosts } from "./real-hosts.ts";
@@ -17,12 +17,7 @@ function defineTests(hosts: RealHosts, names: readonly string[]): void {
   it.for(names.filter(isStaged))("%s is named, and is gone after its repair", { timeout: LIMIT_MS }, async (name) => {
     const incident = incidentOn(cluster.layout, name);
     if (await cluster.restoreIfBroken()) await cluster.installArchive();
-    try {
-      placed.push(await expectNamed(cluster, incident));
-    } finally {
-      await repair(cluster, incident);
-    }
-    await expectHealthy(cluster, incident);
+    placed.push(await expectDiagnosed(cluster, incident));
   });
 }
 

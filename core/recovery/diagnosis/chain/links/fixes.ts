@@ -1,4 +1,4 @@
-/** The steps that many findings share. test/real-hosts/diagnose-fixes.test.ts runs their commands. */
+/** The steps that many findings share. test/incidents/diagnosed.ts pastes them into real hosts. */
 import { posix } from "node:path";
 import { quote } from "../../../../base/text/shell-quote.ts";
 import type { Evidence, FixStep } from "../../../../contract/diagnosis/report.ts";

@@ -2,9 +2,9 @@ import { it } from "vitest";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { checkGuide } from "./guide.ts";
 
-it.skipIf(missing.length > 0)(`the guide "A member does not start" shows the real output${needs}`, () =>
-  checkGuide("member-does-not-start", {
-    failing: /^quorum-lab diagnose/,
+it.skipIf(missing.length > 0)(`the guide "The control plane is down" shows the real output${needs}`, () =>
+  checkGuide("control-plane-is-down", {
+    failing: /^quorum-lab diagnose/m,
     varying: [
       // A lab takes the first addresses that are free.
       /\b127\.\d+\.\d+\./,
