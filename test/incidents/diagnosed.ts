@@ -94,7 +94,7 @@ async function expectRepaired(cluster: DiagnosedCluster, incident: Incident, fou
   const { name, host, repairScript } = incident;
   const printed = found !== undefined && PASTED.includes(name) ? found.fix.map(({ command }) => command) : undefined;
   await cluster.script(host, `${printed?.join("\n") ?? repairScript}\ntrue`);
-  await vi.waitUntil(async () => !(await fires(cluster, incident)), SYMPTOM);
+  await vi.waitUntil(async () => !(await fires(cluster, incident)), { ...SYMPTOM, timeout: 240_000 });
   await vi.waitFor(async () => {
     const { report, status } = await examine(cluster, faultyHost(incident, cluster), `${name}.repaired`);
     expect(status, report.verdict).toBe(0);

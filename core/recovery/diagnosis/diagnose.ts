@@ -8,7 +8,7 @@ import { ExaminedHost } from "./chain/model/examined-host.ts";
 import { HostFacts } from "./chain/model/host-facts.ts";
 import { observationScript } from "./chain/observe/script.ts";
 import { Transcript } from "./chain/observe/transcript.ts";
-import { withFindings } from "./chain/stored-findings.ts";
+import { withAges, withFindings } from "./chain/stored-findings.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";
 import { type Options, reportOf, reportOnOwnEtcd } from "./report.ts";
 
@@ -74,7 +74,7 @@ function requireRoot(host: ExaminedHost, message: string): void {
 async function readEtcd(host: ExaminedHost, options: Options): Promise<DiagnosisReport | undefined> {
   if (host.get("etcd")?.state === "working") return undefined;
   try {
-    return await reportOnOwnEtcd(options);
+    return withAges(await reportOnOwnEtcd(options), host.facts);
   } catch (error) {
     const hasLinks =
       host.all("kubelet", "etcd", "kube-apiserver", "haproxy").length > 0 ||

@@ -1,7 +1,8 @@
 /** What several hosts of one cluster must have in common. */
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { step } from "../../procedures/index.ts";
-import { jsonOf, webAnswer, works } from "./model/answers.ts";
+import { endpointKubeconfig } from "./links/clients.ts";
+import { addressOf, jsonOf, webAnswer, works } from "./model/answers.ts";
 import type { ExaminedHost, Finding } from "./model/examined-host.ts";
 import { certificatesAt, publicKeysAt } from "./model/pem.ts";
 
@@ -80,7 +81,21 @@ export function compareHosts(hosts: readonly ExaminedHost[]): void {
       });
     }
   }
+  compareOwners(hosts);
   compareEncryption(hosts.filter((host) => host.get("kube-apiserver") !== undefined));
+}
+
+/** It is only a warning, because the address can have moved between two observations. */
+function compareOwners(hosts: readonly ExaminedHost[]): void {
+  const addressIn = (host: ExaminedHost): string => addressOf(endpointKubeconfig(host)?.server ?? "").host;
+  const owners = hosts.filter(
+    (host) => host.get("keepalived") !== undefined && host.facts.addresses.has(addressIn(host)),
+  );
+  const [first, second] = owners;
+  if (second !== undefined && second.facts.name !== first!.facts.name)
+    second.warn(
+      `It had the virtual IP ${addressIn(second)}, and so had ${first!.facts.name}. Compare their keepalived.conf.`,
+    );
 }
 
 /** The files can differ during a rotation, or only in a comment. */

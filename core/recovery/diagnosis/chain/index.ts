@@ -10,7 +10,7 @@ import { compareHosts } from "./compare.ts";
 import { ExaminedHost, type Finding } from "./model/examined-host.ts";
 import { HostFacts } from "./model/host-facts.ts";
 import type { Transcript } from "./observe/transcript.ts";
-import { storedFindings } from "./stored-findings.ts";
+import { storedFindings, withAges } from "./stored-findings.ts";
 import { chainOf, walk } from "./walk.ts";
 
 const NO_RESET =
@@ -98,9 +98,9 @@ async function reportOnLogs(host: ExaminedHost, options: Options): Promise<Diagn
       kubernetes: host.isKubeadm || undefined,
     };
     // The lines are only the end of each log, so their numbers would mislead.
-    const causes = report.causes.map((cause) => ({
+    const causes = withAges(report, facts).causes.map((cause) => ({
       ...cause,
-      evidence: cause.evidence.map(({ file, text }) => ({ file, text })),
+      evidence: cause.evidence.map(({ line: _, ...rest }) => rest),
     }));
     return { ...report, causes, ...storedFindings(seen, causes, situation) };
   } finally {

@@ -3,10 +3,11 @@
  * are not stored, because a file from someone else must not supply the commands that we print.
  */
 import * as v from "valibot";
-import type { Cause, DiagnosisReport, DirectoryReport } from "../../../contract/diagnosis/report.ts";
+import type { Cause, DiagnosisReport, DirectoryReport, Evidence } from "../../../contract/diagnosis/report.ts";
 import { type Situation, step } from "../../procedures/index.ts";
 import { adviceWithoutLog } from "../advice/index.ts";
 import { isProblem } from "../logs/problems.ts";
+import type { HostFacts } from "./model/host-facts.ts";
 import type { Transcript } from "./observe/transcript.ts";
 
 export const FINDINGS = "etcd-findings";
@@ -19,7 +20,7 @@ const schema = v.object({
       id: text,
       summary: text,
       members: v.array(text),
-      evidence: v.array(v.object({ file: text, text, line: count, offset: count })),
+      evidence: v.array(v.object({ file: text, text, line: count, offset: count, ageSeconds: count })),
       dataAtRisk: v.picklist(["yes", "no", "unknown"]),
       risk: text,
     }),
@@ -34,6 +35,15 @@ const schema = v.object({
     }),
   ),
 });
+
+/** Gives the evidence from logs its age, which the timelines of those logs have. */
+export function withAges(report: DiagnosisReport, facts: HostFacts): DiagnosisReport {
+  const aged = (one: Evidence): Evidence => {
+    const events = report.logs.flatMap(({ file, events }) => (file === one.file ? events : []));
+    return { ...one, ...facts.age(events.find(({ line }) => line === one.line)?.time) };
+  };
+  return { ...report, causes: report.causes.map((cause) => ({ ...cause, evidence: cause.evidence.map(aged) })) };
+}
 
 export const withFindings = (transcript: Transcript, report: DiagnosisReport): Transcript =>
   transcript.with(FINDINGS, JSON.stringify(v.parse(schema, report)));

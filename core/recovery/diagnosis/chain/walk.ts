@@ -16,12 +16,13 @@ import { type ExaminedHost, type LinkCheck, notChecked, type Outcome } from "./m
 import { beforeLastExit, fatalLine, journalOf, lastErrors, quoted, reasonIn } from "./model/log-lines.ts";
 import { FINDINGS } from "./stored-findings.ts";
 
+/** In the order in which they run. The checks of files come before the kubelet, because they explain its failed requests. */
 const CHECKS: Readonly<Record<ChainLink, LinkCheck>> = {
   host: checkHost,
   runtime: checkRuntime,
-  kubelet: checkKubelet,
-  manifests: checkManifests,
   certificates: checkCertificates,
+  manifests: checkManifests,
+  kubelet: checkKubelet,
   etcd: checkEtcd,
   "api-server": checkApiServer,
   controllers: checkControllers,
@@ -41,14 +42,15 @@ export type Outcomes = ReadonlyMap<ChainLink, Outcome | undefined>;
 
 /** Its findings are then in `host`. */
 export function walk(host: ExaminedHost): Outcomes {
-  const outcomes = new Map(CHAIN.map((link) => [link, checkOf(host, link)(host)]));
+  const outcomes = new Map((Object.keys(CHECKS) as ChainLink[]).map((link) => [link, checkOf(host, link)(host)]));
   if (host.distribution !== undefined || hasOtherEtcd(host)) addLoggedCauses(host);
   return outcomes;
 }
 
 /** A link with a finding is broken, whichever check has found that. */
 export function chainOf({ facts, findings, warnings }: ExaminedHost, outcomes: Outcomes): ChainReport {
-  const links = [...outcomes].flatMap(([link, outcome]): LinkReport[] => {
+  const links = CHAIN.flatMap((link): LinkReport[] => {
+    const outcome = outcomes.get(link);
     const own = findings.filter((one) => one.link === link);
     if (own.length === 0) return outcome === undefined ? [] : [{ link, ...outcome }];
     return [{ link, state: "broken", detail: own.every(({ isElsewhere }) => isElsewhere) ? "outside this host" : "" }];

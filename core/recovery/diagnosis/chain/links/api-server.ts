@@ -41,6 +41,7 @@ export const checkApiServer: LinkCheck = (host) => {
   checkSecrets(host, server);
   checkAdmin(host);
   checkWebhooks(host);
+  checkWayToKubelet(host, server);
   return working("ready");
 };
 
@@ -229,4 +230,34 @@ function checkWebhooks(host: ExaminedHost): void {
       ],
     });
   }
+}
+
+/** `kubectl logs` and `kubectl exec` need this connection. */
+function checkWayToKubelet(host: ExaminedHost, server: Component): void {
+  const [answer] = serverAnswers(host, "to-kubelet");
+  const kubelet = host.get("kubelet");
+  const text = answer?.evidence.text ?? "";
+  const isRefused = answer?.failure === "unauthorized" || (answer?.failure === "forbidden" && text.includes("user="));
+  if (kubelet?.state !== "working" || host.findings.length > 0 || !(isRefused || /dial tcp|x509|tls: /.test(text)))
+    return;
+  const ofServer = /lookup|no preferred/.test(text)
+    ? "kubelet-preferred-address-types"
+    : /x509/.test(text)
+      ? "kubelet-certificate-authority"
+      : isRefused && !server.flags.has("kubelet-client-certificate")
+        ? "kubelet-client-certificate"
+        : undefined;
+  const line = ofServer
+    ? server.lineOf(ofServer)
+    : isRefused
+      ? kubelet.lineOf("client-ca-file", "authentication.x509.clientCAFile")
+      : kubelet.lineOf("address", "address");
+  host.report({
+    link: ofServer ? "api-server" : "kubelet",
+    id: "kubelet-unreachable",
+    summary: `The API server's requests to this host's kubelet ${isRefused ? "are refused" : "fail"}, and so do \`kubectl logs\` and \`kubectl exec\`.`,
+    place: placeOf(line),
+    evidence: [answer!.evidence, line],
+    fix: editAndApply(ofServer ? server : kubelet, line, "compare it with the same file on a host that works."),
+  });
 }

@@ -52,6 +52,7 @@ export const checkCertificates: LinkCheck = (host) => {
   }
   checkSigners(host, credentials);
   checkNames(host, credentials);
+  checkPeerName(host, credentials);
   checkTokenKey(host);
   const isUnread = credentials.some(({ key }) => key !== undefined && host.facts.seen.all("public-key").length === 0);
   return isUnread ? notChecked("no openssl for the keys") : working("");
@@ -183,74 +184,76 @@ function checkKey(host: ExaminedHost, credential: Credential): void {
   });
 }
 
-/** Either side can be wrong. The other certificates of the host show which. */
+const isSigned = ({ certificates }: Use, authorities: readonly X509Certificate[] = []): boolean =>
+  pathToAuthority(certificates, authorities) !== undefined;
+
+/** The certificate, the setting that names the CA, or the CA's file can be wrong. The host's other files show which. */
 function checkSigners(host: ExaminedHost, credentials: readonly Credential[]): void {
-  const isSigned = ({ certificates }: Use, checker: Use): boolean =>
-    pathToAuthority(certificates, checker.certificates) !== undefined;
-  const pairs = credentials.flatMap((credential) => credential.checkers.map((checker) => ({ credential, checker })));
-  const usable = pairs.filter(
-    ({ credential, checker }) => credential.certificates.length > 0 && checker.certificates.length > 0,
+  const { facts } = host;
+  const readable = credentials.filter(({ certificates }) => certificates.length > 0);
+  const checkers = new Set(
+    readable.flatMap((one) => one.checkers).filter(({ certificates }) => certificates.length > 0),
   );
-  for (const { credential, checker } of usable.filter((one) => !isSigned(one.credential, one.checker))) {
-    const {
-      file,
-      certificates: [certificate],
-    } = credential;
-    const isCheckerRight = usable.some(
-      (one) =>
-        one.checker.file === checker.file &&
-        one.checker.line.text === checker.line.text &&
-        isSigned(one.credential, one.checker),
-    );
-    const signer = host.facts.seen
-      .all("pem")
-      .map(({ title }) => title[1]!)
-      .find(
-        (path) =>
-          path !== file && isSigned(credential, { ...checker, certificates: certificatesAt(host.facts, path) ?? [] }),
-      );
-    const failing = usable.filter((one) => one.checker.file === checker.file && !isSigned(one.credential, one.checker));
-    const isNewer = (host.facts.paths.get(checker.file)?.changedAt ?? 0) > (host.facts.paths.get(file)?.changedAt ?? 0);
-    const blamesChecker =
-      !isCheckerRight &&
-      (signer !== undefined || new Set(failing.map((one) => one.credential.file)).size > 1 || isNewer);
-    const evidence = [
+  const changedAt = (file: string): number => facts.paths.get(file)?.changedAt ?? 0;
+  for (const checker of checkers) {
+    const checked = readable.filter((one) => one.checkers.includes(checker));
+    const refused = checked.filter((one) => !isSigned(one, checker.certificates));
+    const [first] = refused;
+    if (first === undefined) continue;
+    const evidenceOf = ({ file, certificates }: Use): Evidence[] => [
       checker.line,
       described(host, checker.file, checker.certificates[0]!),
-      described(host, file, certificate!),
+      described(host, file, certificates[0]!),
     ];
-    const owners = [credential.owner, checker.owner];
-    const isEmbedded = checker.file === checker.line.file;
-    if (!blamesChecker)
+    const isNewest = changedAt(first.file) > Math.max(changedAt(checker.file), changedAt(checker.line.file));
+    if (refused.length < checked.length || (refused.length === 1 && isNewest)) {
+      for (const one of refused)
+        report(
+          host,
+          [one.owner, checker.owner].filter((owner) => owner?.state !== "working" || owner === one.owner),
+          {
+            id: "certificate-rejected",
+            summary: `The certificate in ${one.file} is not signed by the CA in use, which is in ${checker.file}.`,
+            place: one.file,
+            evidence: evidenceOf(one).toReversed(),
+            fix: one.certificates[0]!.ca
+              ? [
+                  edit(facts.about(one.file, ""), "replace it and its key with those of another control-plane host."),
+                  ...restartOf(one.owner),
+                ]
+              : renewal(host, one),
+          },
+        );
+      continue;
+    }
+    const files = facts.seen.all("pem").map(({ title }) => title[1]!);
+    const signer = files.find((path) =>
+      refused.every((one) =>
+        isSigned(
+          one,
+          certificatesAt(facts, path)?.filter(({ ca }) => ca),
+        ),
+      ),
+    );
+    const owners = [checker.owner, ...refused.map(({ owner }) => owner)];
+    const common = { id: "certificate-rejected", evidence: evidenceOf(first) };
+    if (signer !== undefined && checker.owner !== undefined && checker.file !== checker.line.file)
       report(host, owners, {
-        id: "certificate-rejected",
-        summary: `The certificate in ${file} is not signed by the CA in use, which is in ${checker.file}.`,
-        place: file,
-        evidence: evidence.toReversed(),
-        fix: renewal(host, credential),
-      });
-    else if (signer !== undefined && checker.owner !== undefined && !isEmbedded)
-      report(host, owners, {
-        id: "certificate-rejected",
-        summary: `${checker.owner.title} checks ${file} against ${checker.file}, but the CA that signed it is ${signer}.`,
+        ...common,
+        summary: `${checker.owner.title} trusts ${checker.file}, but the CA of the certificates that it must accept is ${signer}.`,
         place: placeOf(checker.line),
-        evidence,
         fix: editAndApply(checker.owner, checker.line, `name ${signer} in that setting.`),
       });
-    else
+    else {
+      const readers = [...checkers].filter(({ file }) => file === checker.file).map(({ owner }) => owner);
+      const source = signer ?? "another control-plane host or a backup";
       report(host, owners, {
-        id: "certificate-rejected",
-        summary: `${checker.file} has the wrong CA: it did not sign ${file}.`,
+        ...common,
+        summary: `${checker.file} has the wrong CA: it did not sign ${first.file}.`,
         place: checker.file,
-        evidence,
-        fix: [
-          edit(
-            { ...checker.line, file: checker.file },
-            `give it the right CA, from ${signer ?? "another control-plane host or a backup"}.`,
-          ),
-          ...restartOf(...failing.flatMap((one) => one.checker.owner)),
-        ],
+        fix: [edit(facts.about(checker.file, ""), `give it the right CA, from ${source}.`), ...restartOf(...readers)],
       });
+    }
   }
 }
 
@@ -293,6 +296,28 @@ function checkNames(host: ExaminedHost, credentials: readonly Credential[]): voi
       fix: [step(`Issue the certificate again, with ${name} among its names.${how}`), ...restartOf(owner)],
     });
   }
+}
+
+/** Only the other members see that certificate, so this host has no request that shows a wrong name. */
+function checkPeerName(host: ExaminedHost, credentials: readonly Credential[]): void {
+  const etcd = host.get("etcd");
+  const url = etcd?.setting("initial-advertise-peer-urls") ?? "";
+  const credential = credentials.find(({ file }) => file === etcd?.pathOf("peer-cert-file"));
+  const { host: name } = addressOf(url);
+  const problem = credential?.certificates[0] && hostnameProblem(namesOf(credential.certificates[0]), name);
+  if (problem === undefined || !url.startsWith("https:") || !host.facts.isOwnAddress(name)) return;
+  const { file, line } = credential!;
+  report(host, [etcd], {
+    id: "certificate-name-mismatch",
+    summary: `The certificate ${file} is not valid for ${name}, the address that the other members use.`,
+    place: file,
+    evidence: [host.facts.about(file, problem), line],
+    atStart: true,
+    fix: [
+      step(`Issue the certificate again, with ${name} among its names. A renewal keeps the old names.`),
+      ...restartOf(etcd),
+    ],
+  });
 }
 
 function checkTokenKey(host: ExaminedHost): void {

@@ -98,6 +98,8 @@ function checkScheduling(host: ExaminedHost): void {
   const notReady = nodes.flatMap(([name, ready]) => (ready === "True" || name === facts.name ? [] : name!));
   if (notReady.length > 0)
     host.warn(`Other nodes are not Ready: ${notReady.slice(0, 5).join(", ")}. Run \`sudo quorum-lab diagnose\` there.`);
+  if (nodes.some(([name, , taints = ""]) => name === facts.name && taints.includes("node.kubernetes.io/unschedulable")))
+    host.warn("This node is cordoned.");
   const sum = (quantities = ""): number =>
     quantities.split(" ").reduce((total, one) => total + Number(parseQuantity(one)?.nanos ?? 0), 0);
   const pending = facts.rows("pending-pods").filter(([, owner, , , message]) => owner !== "" && message !== "");

@@ -4,7 +4,7 @@ import { listAt, textAt } from "../../../../kubernetes/server/objects/kube-objec
 import { LOCATIONS, step } from "../../../procedures/index.ts";
 import { adviceWithoutLog } from "../../advice/index.ts";
 import { isFatal, isProblem, type ProblemId, PROBLEMS } from "../../logs/problems.ts";
-import { addressOf, type Answer, jsonOf, webAnswer, works } from "../model/answers.ts";
+import { type Address, addressOf, type Answer, jsonOf, webAnswer, works } from "../model/answers.ts";
 import type { Component } from "../model/component.ts";
 import { type ExaminedHost, type Finding, type LinkCheck, type Outcome, working } from "../model/examined-host.ts";
 import { placeOf, wholeWord } from "../model/host-facts.ts";
@@ -32,15 +32,15 @@ export const checkEtcd: LinkCheck = (host) => {
   const etcd = host.get("etcd");
   if (etcd === undefined) return host.waiting("etcd") ?? checkExternal(host);
   checkNamedFiles(host, etcd);
+  checkPeerAddress(host, etcd);
   if (etcd.state === "failing") return explain(host, etcd) ?? working("");
   if (etcd.state === "unknown") {
     for (const cause of host.loggedCauses) host.report(findingOf(host, cause));
     return host.waiting("etcd") ?? host.unknown();
   }
   checkData(host, etcd);
-  for (const { id, summary } of host.loggedCauses)
-    if (["slow-disk", "leader-overloaded", "clock-drift"].includes(id))
-      host.warn(`etcd works now, but its log shows a problem. ${summary}`);
+  if (host.loggedCauses.some(({ id }) => id === "slow-disk"))
+    host.warn("etcd works now, but in the last hour it has logged an fsync that took more than a second.");
   return checkMembers(host, etcd);
 };
 
@@ -119,6 +119,31 @@ function explain(host: ExaminedHost, etcd: Component): Outcome | undefined {
   const errors = lastErrors(log.filter(({ text }) => /peer|prober/.test(text))).map((line) => quoted(facts, line));
   host.report({ ...observed(host, "no-quorum", [...(health ? [health.evidence] : []), ...errors]), place: undefined });
   return undefined;
+}
+
+/** A member can keep its quorum over its own connections, while the others cannot connect to it. */
+function checkPeerAddress(host: ExaminedHost, etcd: Component): void {
+  const members = jsonOf(answerOf(host, "members"));
+  const own = listAt(members, "members").find((one) => textAt(one, "ID") === textAt(members, "header.member_id"));
+  const url = String(listAt(own, "peerURLs")[0] ?? etcd.setting("initial-advertise-peer-urls") ?? "");
+  const listening = etcd.setting("listen-peer-urls")?.split(",").map(addressOf) ?? [];
+  const wanted = addressOf(url);
+  const isAlone = listAt(members, "members").length === 1;
+  // Behind NAT, the advertised address is not the host's.
+  if (etcd.runs !== true || isAlone || listening.length === 0 || !host.facts.addresses.has(wanted.host)) return;
+  const isServed = ({ host: at, port }: Address): boolean =>
+    port === wanted.port && (at === wanted.host || !/^(?!0\.)[\d.]+$|^localhost$/.test(at));
+  if (listening.some(isServed)) return;
+  const line = etcd.lineOf("listen-peer-urls");
+  host.report({
+    link: "etcd",
+    id: "peer-address-wrong",
+    summary: `The other members connect to ${url}, but etcd does not listen there.`,
+    place: placeOf(line),
+    evidence: [line],
+    affects: ["etcd"],
+    fix: editAndApply(etcd, line, `set --listen-peer-urls to ${url}.`),
+  });
 }
 
 const metricsOf = ({ facts }: ExaminedHost): string =>

@@ -27,7 +27,9 @@ export function restart(...components: readonly Component[]): FixStep[] {
   ];
   const names = new Intl.ListFormat("en").format(components.map(({ name }) => titleOf(name)));
   const delay =
-    pods.length > 0 ? " Without its own restart, the kubelet can wait five minutes to start a container." : "";
+    pods.length > 0
+      ? " Also restart the kubelet, which otherwise waits for up to five minutes before it starts a container that has failed."
+      : "";
   return components.length === 0 ? [] : [step(`Restart ${names}.${delay}`, commands.join("\n"))];
 }
 
@@ -39,4 +41,4 @@ export function editAndApply(component: Component, line: Evidence, change: strin
 }
 
 export const examineOther = (host: string): FixStep =>
-  step(`Run \`sudo quorum-lab diagnose\` on ${host}. If it does not answer, check its power and its network.`);
+  step(`Run \`sudo quorum-lab diagnose\` on ${host}. If a host does not answer, check its power and its network.`);

@@ -223,22 +223,25 @@ function checkBackends(host: ExaminedHost, route: Route, report: Report): Outcom
       unchecked.ready.evidence,
     );
   const refusing = serverAnswers(host).filter(({ failure }) => failure === "certificate" || failure === "unauthorized");
-  for (const { server, ready, isOwn } of backends) {
-    const name = addressOf(server.words[2]!).host;
-    const problem = down.some((one) => one.server === server)
-      ? ready
-      : refusing.find(({ target }) => target === server.words[2]);
-    const isExplained = problem !== ready && host.findings.some(({ link }) => link === "certificates");
-    if (problem === undefined || isOwn || isExplained) continue;
+  // This host's own certificates can be why the others refuse it.
+  const isRefused = ({ words }: Directive): Answer | undefined =>
+    host.findings.some(({ link }) => link === "certificates")
+      ? undefined
+      : refusing.find(({ target }) => target === words[2]);
+  const failing = backends.flatMap((one) => {
+    const answer = down.includes(one) ? one.ready : isRefused(one.server);
+    return answer === undefined || one.isOwn ? [] : { name: addressOf(one.server.words[2]!).host, answer };
+  });
+  const names = new Intl.ListFormat("en").format(failing.map(({ name }) => name));
+  if (failing.length > 0)
     host.report({
       link: "endpoint",
       id: "backend-down",
-      summary: `The API server of ${name}, behind the load balancer, ${problem === ready ? "is not ready" : "fails clients' requests"}.`,
-      place: `the host ${name}`,
-      evidence: [problem.evidence, server.line],
+      summary: `Behind the load balancer, requests to the API server of ${names} fail.`,
+      place: names,
+      evidence: failing.map(({ answer }) => answer.evidence),
       isElsewhere: true,
-      fix: [examineOther(name)],
+      fix: [examineOther(names)],
     });
-  }
   return up.length === 0 ? waitingFor("api-server") : working(`${up.length} of ${backends.length} backends`);
 }

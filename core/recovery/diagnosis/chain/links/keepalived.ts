@@ -1,5 +1,6 @@
 /** keepalived, and the virtual IP that it moves. */
 import type { Evidence } from "../../../../contract/diagnosis/report.ts";
+import { step } from "../../../procedures/index.ts";
 import { addressOf, works } from "../model/answers.ts";
 import { type ExaminedHost, isInUse } from "../model/examined-host.ts";
 import { placeOf, wholeWord } from "../model/host-facts.ts";
@@ -7,7 +8,7 @@ import type { Kubeconfig } from "../model/kubeconfig.ts";
 import { journalOf, quoted, recent } from "../model/log-lines.ts";
 import { reportFailure, startProblem } from "./failure.ts";
 import { blockedVrrp } from "./firewall.ts";
-import { editAndApply } from "./fixes.ts";
+import { editAndApply, restart } from "./fixes.ts";
 
 /** The owner advertises every second, and keepalived logs each advertisement that it refuses. */
 const ADVERTISED_MS = 6000;
@@ -84,6 +85,29 @@ export function checkKeepalived(host: ExaminedHost, kubeconfig: Kubeconfig | und
       quoted(facts, refusal),
     );
   }
+  const state = run.findLast(({ text }) => /Entering (?:MASTER|BACKUP|FAULT) STATE/.test(text));
+  // The address moves a moment after the line is logged.
+  const isSettled =
+    isEndpoint &&
+    state !== undefined &&
+    facts.now - state.time > ADVERTISED_MS &&
+    facts.linesWith(config, /vrrp_instance/).length === 1;
+  const device = facts.addresses.get(address ?? "");
+  if (isSettled && state.text.includes("MASTER") === (device === undefined))
+    return host.report({
+      link: "endpoint",
+      id: "virtual-ip-fails",
+      summary:
+        device === undefined
+          ? `keepalived owns the virtual IP ${address}, but this host does not have that address.`
+          : `This host has the virtual IP ${address}, although its keepalived does not own that address.`,
+      place: `the address ${address}`,
+      evidence: [quoted(facts, state), { file: "ip address", text: [...facts.addresses.keys()].join(", ") }],
+      fix: [
+        step("Find out what else changes the host's addresses. At its start, keepalived corrects them."),
+        ...restart(keepalived),
+      ],
+    });
   const [list] = facts.linesWith(config, /virtual_ipaddress/);
   if (
     list !== undefined &&

@@ -9,15 +9,15 @@ import type { Component } from "../model/component.ts";
 import { type ExaminedHost, type LinkCheck, type Outcome, waitingFor, working } from "../model/examined-host.ts";
 import { placeOf } from "../model/host-facts.ts";
 import { Kubeconfig } from "../model/kubeconfig.ts";
-import { lastErrors, quoted } from "../model/log-lines.ts";
+import { lastErrors, quoted, reasonIn } from "../model/log-lines.ts";
 import { explainClient } from "./clients.ts";
 import { reportFailure, startProblem, staticPods } from "./failure.ts";
 import { closedPort } from "./firewall.ts";
-import { editAndApply, restart } from "./fixes.ts";
+import { editAndApply, examineOther, restart } from "./fixes.ts";
 import { checkNamedFiles } from "./named-files.ts";
 
-/** The controller manager's grace period for a node's heartbeat. */
-const HEARTBEAT_MS = 50_000;
+/** The duration of a node's Lease, which the kubelet renews every ten seconds. */
+const HEARTBEAT_MS = 40_000;
 
 export const checkKubelet: LinkCheck = (host) => {
   const kubelet = host.get("kubelet");
@@ -112,7 +112,25 @@ function checkNode(host: ExaminedHost, kubelet: Component, renewedAt: number): O
   if (type === undefined && !isSilent) return working("its node is Ready");
   const earlier = host.findings.find(({ link }) => link === "host" || link === "runtime");
   if (earlier !== undefined) return waitingFor(earlier.link);
+  // A heartbeat is a write.
+  if (isSilent && host.get("etcd")?.state === "failing") return waitingFor("etcd");
+  const refusal = kubelet.log.findLast(({ text }) => text.includes("etcdserver: "));
+  if (isSilent && refusal !== undefined) {
+    host.report({
+      link: "etcd",
+      id: "etcd-fails",
+      summary: `etcd refuses the kubelet's heartbeats: ${reasonIn(refusal)}`,
+      evidence: [quoted(facts, refusal)],
+      isElsewhere: true,
+      fix: [examineOther("a control-plane host")],
+    });
+    return waitingFor("etcd");
+  }
   const [eviction] = type?.endsWith("Pressure") ? facts.linesWith(kubelet.files, /evictionHard|eviction-hard/) : [];
+  const proxy = /proxyconnect/.test(lastErrors(kubelet.log)[0]?.text ?? "")
+    ? facts.linesWith(kubelet.files, /https?_proxy/i)[0]
+    : undefined;
+  const line = eviction ?? proxy;
   const seen = isSilent
     ? { file: "the node's Lease", text: "It was last renewed.", ...facts.age(renewedAt) }
     : { file: `node ${facts.name}`, text: `${type!} is ${status!}: ${message}` };
@@ -122,10 +140,16 @@ function checkNode(host: ExaminedHost, kubelet: Component, renewedAt: number): O
     summary: isSilent
       ? "The kubelet runs, but sends no heartbeat for its node."
       : `The kubelet reports that ${type!} is ${status!}: ${message}`,
-    place: eviction && placeOf(eviction),
-    evidence: [...(eviction ? [eviction] : []), seen, ...lastErrors(kubelet.log).map((line) => quoted(facts, line))],
-    fix: eviction
-      ? editAndApply(kubelet, eviction, "compare its thresholds with what the host has free.")
+    place: line && placeOf(line),
+    evidence: [...(line ? [line] : []), seen, ...lastErrors(kubelet.log).map((one) => quoted(facts, one))],
+    fix: line
+      ? editAndApply(
+          kubelet,
+          line,
+          eviction
+            ? "compare its thresholds with what the host has free."
+            : "add the API server's address to NO_PROXY.",
+        )
       : [step("Correct what the errors name. After a repair, the node needs a few seconds."), ...restart(kubelet)],
   });
   return working("");

@@ -35,11 +35,11 @@ const RULES: readonly Rule[] = [
       "correct the image's name and tag. `crictl images` lists the host's images. If both are right, restore the host's access to the registry.",
   },
   {
-    error: /Failed to admit pod|Pod admission denied|Insufficient (?:cpu|memory)/,
+    error: /res: (?:cpu|memory)|Insufficient (?:cpu|memory)|enough resource: (?:cpu|memory)/,
     link: "manifests",
     id: "static-pod-not-admitted",
     problem: "requests more than the node has, so the kubelet does not admit its pod",
-    line: (error) => (/res: memory|Insufficient memory/.test(error) ? /^\s*memory:/ : /^\s*cpu:/),
+    line: (error) => (/(?:res:|Insufficient|resource:) memory/.test(error) ? /^\s*memory:/ : /^\s*cpu:/),
     change: "lower the request. A CPU request without the unit `m` counts whole cores.",
   },
   {

@@ -4,7 +4,7 @@ import { evidenceText } from "../../logs/redaction.ts";
 import type { HostFacts } from "./host-facts.ts";
 
 const ERRORS_SHOWN = 3;
-const REASON_LENGTH_MAX = 200;
+const REASON_LENGTH_MAX = 160;
 /** A unit's last words and its exit are logged within this time. */
 const EXIT_MS = 3000;
 /** An error that still occurs has been logged within this time. */
@@ -73,6 +73,8 @@ export const quoted = (facts: HostFacts, { source, time, text }: LogLine): Evide
 /** The error itself, without the fields around it. Go puts the reason at its end. */
 export function reasonIn({ text }: LogLine): string {
   const error = /\berr(?:or)?="((?:[^"\\]|\\.)*)/.exec(text)?.[1]?.replace(/\\+"/g, '"');
-  const reason = evidenceText(error ?? text.replace(KLOG, "").replace(/^\[ALERT\][^:]*: /, ""));
-  return reason.length > REASON_LENGTH_MAX ? `... ${reason.slice(-REASON_LENGTH_MAX).replace(/^\S* /, "")}` : reason;
+  const reason = evidenceText(error ?? text.replace(KLOG, "").replace(/^(?:\[ALERT\][^:]*|Error|containerd): /, ""));
+  return reason.length > REASON_LENGTH_MAX
+    ? reason.slice(-REASON_LENGTH_MAX).replace(/^.*?[:,] (?:error:? )?/, "")
+    : reason;
 }

@@ -280,26 +280,25 @@ as_client_of() {
   address=$1
   set -- "$2" --server "https://$address" --tls-server-name "$(server_in "$2" | sed -E 's|^https://\[?||; s|\]?(:[0-9]+)?(/.*)?$||')"
   checked "server $address" kube "$@" --raw /readyz || return 0
+  [ "$address" != "$own_server" ] || section "to-kubelet $address" kube "$@" --raw "/api/v1/nodes/$node_name/proxy/healthz"
   section "token-keys $address" kube "$@" --raw /openid/v1/jwks
   section "secrets $address" list_secrets "$@"
 }
 
 requests() {
-  own_server=
   for name in $COMPONENTS; do
     text=$(uncommented $(files_of "$name"))
     [ -n "$text" ] || continue
     component_requests "$name"
     case $name in
-      kube-apiserver) own_server=$(local_address 6443) ;;
+      kube-apiserver) ;;
       kube-*) ! is_plain_kubeconfig "$(value kubeconfig)" || echo as_controller "$name" "$(value kubeconfig)" ;;
     esac
   done
   text=$kubelet_text
   if [ -n "$text" ]; then
     [ "$(value healthzPort)" = 0 ] || echo ask health kubelet "http://127.0.0.1:$(value healthzPort 10248)/healthz"
-    ! is_plain_kubeconfig "$(value kubeconfig)" ||
-      echo as_kubelet "$(value kubeconfig)" "$(value hostname-override "$(uname -n)" | tr '[:upper:]' '[:lower:]')"
+    ! is_plain_kubeconfig "$(value kubeconfig)" || echo as_kubelet "$(value kubeconfig)" "$node_name"
   fi
   backends=$(uncommented $HAPROXY | awk '$1 == "server" { print $3 }' | sort -u | head -n 12)
   checks=$(uncommented $HAPROXY | grep -E 'httpchk|http-check +send' | paths_in | head -n 2)
@@ -374,6 +373,9 @@ main() {
   files="$files $manifests $own_kubeconfig $(existing $K8S/admin.conf /etc/containerd/config.toml $HAPROXY /etc/keepalived/keepalived.conf)"
   files="$files $(existing $(uncommented $files | grep -oE -- '-kubeconfig[= ]/[^" ]+' | grep -v bootstrap | paths_in))"
   files=$(printf '%s\n' $files | sort -u)
+  node_name=$(value hostname-override "$(uname -n)" | tr '[:upper:]' '[:lower:]')
+  text=$(uncommented $(files_of kube-apiserver))
+  own_server=${text:+$(local_address 6443)}
   named=$(uncommented $files | paths_in | grep -vE '^/(proc|sys|dev)/' | sort -u)
   named=$(printf '%s\n' $named $(existing $K8S/pki/* $K8S/pki/etcd/*) /var/lib/kubelet/pki/kubelet-client-current.pem | sort -u)
   section manifests printf '%s\n' $entries
