@@ -16,6 +16,9 @@ import { Kubeconfig } from "../model/kubeconfig.ts";
 import { blockingRule } from "./firewall.ts";
 import { edit, restart } from "./fixes.ts";
 
+/** the exit code of getent */
+const NOT_FOUND = 2;
+
 /** The kubeconfig with which clients on this host reach the cluster's endpoint. */
 export function endpointKubeconfig(host: ExaminedHost): Kubeconfig | undefined {
   return Kubeconfig.at(host.facts, ADMIN_CONF) ?? Kubeconfig.at(host.facts, host.get("kubelet")?.pathOf("kubeconfig"));
@@ -46,7 +49,10 @@ export function explainClient(host: ExaminedHost, kubeconfig: Kubeconfig, owner?
     host.report({ link, ...finding, ...(owner && { affects: [owner.name] }) });
     return waitingFor(link);
   };
-  if (failure === "name")
+  if (
+    failure === "name" ||
+    (failure === "connection" && facts.seen.first("resolve", address.host)?.status === NOT_FOUND)
+  )
     return report("host", {
       id: "name-unresolved",
       summary: `This host cannot resolve ${address.host}, which is the API server's name in ${file}.`,

@@ -115,8 +115,10 @@ function explain(host: ExaminedHost, etcd: Component): Outcome | undefined {
   const rule = peers.map((peer) => blockingRule(facts, peer)).find(Boolean);
   if (rule !== undefined) return void host.report({ link: "etcd", affects: ["etcd"], ...rule });
   const hasNoLeader = /RAFT NO LEADER/.test(health?.body ?? "") || /^etcd_server_has_leader 0/m.test(metricsOf(host));
-  if (!hasNoLeader) return void reportFailure(host, etcd);
-  const errors = lastErrors(log.filter(({ text }) => /peer|prober/.test(text))).map((line) => quoted(facts, line));
+  if (!hasNoLeader || etcd.isStarting) return void reportFailure(host, etcd);
+  const errors = lastErrors(log.filter(({ text }) => /"warn".*(?:peer|prober)/.test(text))).map((line) =>
+    quoted(facts, line),
+  );
   host.report({ ...observed(host, "no-quorum", [...(health ? [health.evidence] : []), ...errors]), place: undefined });
   return undefined;
 }

@@ -22,7 +22,6 @@ const IDS: Readonly<Record<ComponentName, string>> = {
   keepalived: "virtual-ip-fails",
   "kube-vip": "virtual-ip-fails",
 };
-const STARTING_MS = 30_000;
 /** systemd's exit code if it cannot run the unit's program */
 const EXEC_FAILED = "203";
 const WORDS =
@@ -95,7 +94,7 @@ function unitProblem(facts: HostFacts, component: Component, { name, properties 
 /** Always reports a finding, because a broken link is named even if its cause is unknown. */
 export function reportFailure(host: ExaminedHost, component: Component, seen: readonly Evidence[] = []): void {
   const { facts } = host;
-  const { name, title, log, health, lastContainer: container } = component;
+  const { name, title, log, health, isStarting, lastContainer: container } = component;
   const common = { link: LINK_OF[name], id: IDS[name], affects: [name] };
   const [fatal, errors] = [fatalLine(log), lastErrors(log)];
   const hasExited = component.runs === false || container?.isRunning === false;
@@ -121,7 +120,6 @@ export function reportFailure(host: ExaminedHost, component: Component, seen: re
       : []),
     ...(line === undefined ? lastChanged(facts, component) : []),
   ];
-  const isStarting = container?.isRunning === true && facts.now - container.startedAt < STARTING_MS;
   const summary =
     leading !== undefined
       ? `${title} exits: ${reasonIn(leading)}`

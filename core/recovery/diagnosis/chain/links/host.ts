@@ -201,7 +201,9 @@ function checkClock(host: ExaminedHost): void {
     .all("backend")
     .map(webAnswer)
     .filter(({ target, date }) => date !== undefined && !facts.isOwnAddress(addressOf(target).host));
-  const skews = others.map(({ date }) => facts.now - date!);
+  // The requests were sent between the two readings of the clock.
+  const end = Number(facts.seen.text("end")) * 1000;
+  const skews = others.map(({ date }) => Math.min(Math.max(date!, facts.now), end) - date!);
   if (
     new Set(others.map(({ target }) => addressOf(target).host)).size < 2 ||
     skews.some((skew) => Math.abs(skew) < SKEW_MS_MAX)

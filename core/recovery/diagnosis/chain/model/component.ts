@@ -130,11 +130,17 @@ export class Component {
     const { health, runs } = this;
     if (this.unit?.isActive === false) return "failing";
     if (health === undefined) return runs === false ? "failing" : "unknown";
-    if (works(health)) return "working";
+    // Another program can have the port.
+    if (works(health)) return this.name !== "etcd" || health.body.includes('"health"') ? "working" : "failing";
     if (health.failure !== "unauthorized" && health.failure !== "forbidden") return "failing";
     // It refuses anonymous requests.
     const asAdmin = this.facts.seen.first("server", new URL(health.target).host);
     return asAdmin === undefined ? "unknown" : asAdmin.status === 0 ? "working" : "failing";
+  }
+
+  get isStarting(): boolean {
+    const container = this.lastContainer;
+    return container?.isRunning === true && this.facts.now - container.startedAt < YOUNG_MS;
   }
 
   /** The container whose end explains a failure. */
@@ -142,7 +148,10 @@ export class Component {
     const [newest, before] = this.containers;
     const isYoung = newest?.isRunning === true && this.facts.now - newest.startedAt < YOUNG_MS;
     const isRestart = posix.dirname(before?.logPath ?? "") === posix.dirname(newest?.logPath ?? "");
-    return isYoung && isRestart && before !== undefined && before.exitCode !== 0 ? before : newest;
+    // etcd exits with 0 when it learns that it was removed.
+    const hasFailed =
+      before !== undefined && (before.exitCode !== 0 || before.finishedAt - before.startedAt < YOUNG_MS);
+    return isYoung && isRestart && hasFailed ? before : newest;
   }
 
   /** What it has logged about its present state. */

@@ -45,7 +45,15 @@ export const recent = ({ now }: HostFacts, lines: readonly LogLine[], withinMs =
 /** What a unit logged when it last failed. Earlier failures may have been repaired. */
 export function beforeLastExit(journal: readonly LogLine[]): LogLine[] {
   const exit = journal.findLast(({ isFromSystemd, text }) => isFromSystemd && /process exited|Failed with/.test(text));
-  return journal.filter(({ time }) => exit !== undefined && time <= exit.time && exit.time - time <= EXIT_MS);
+  if (exit === undefined) return [];
+  const lines = journal.filter(({ time }) => time <= exit.time && exit.time - time <= EXIT_MS);
+  const before = lines.slice(0, lines.indexOf(exit));
+  return lines.slice(
+    Math.max(
+      0,
+      before.findLastIndex(({ isFromSystemd, text }) => isFromSystemd && /^Start(?:ing|ed) /.test(text)),
+    ),
+  );
 }
 
 /** HAProxy's first alert has the reason, and so does Go's first panic. */

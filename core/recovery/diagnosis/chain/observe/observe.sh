@@ -229,6 +229,8 @@ component_requests() {
 # kubectl would run the credential plugin that a kubeconfig names.
 is_plain_kubeconfig() { [ -f "$1" ] && ! grep -qE '^[ -]*(exec|auth-provider):' "$1"; }
 server_in() { sed -nE 's/^ *server: *"?([^" ]+).*/\1/p' "$1" 2>/dev/null | tr -d '\r' | head -n 1; }
+host_in() { sed -E 's|^https?://\[?||; s|\]?(:[0-9]+)?(/.*)?$||'; }
+resolve() { section "resolve $1" timeout $LIMIT_S getent hosts "$1"; }
 
 kube() {
   kubeconfig=$1
@@ -278,7 +280,7 @@ list_secrets() { kube "$@" secrets -A --no-headers >/dev/null; }
 # Asks one API server as a client of the endpoint would.
 as_client_of() {
   address=$1
-  set -- "$2" --server "https://$address" --tls-server-name "$(server_in "$2" | sed -E 's|^https://\[?||; s|\]?(:[0-9]+)?(/.*)?$||')"
+  set -- "$2" --server "https://$address" --tls-server-name "$(server_in "$2" | host_in)"
   checked "server $address" kube "$@" --raw /readyz || return 0
   [ "$address" != "$own_server" ] || section "to-kubelet $address" kube "$@" --raw "/api/v1/nodes/$node_name/proxy/healthz"
   section "token-keys $address" kube "$@" --raw /openid/v1/jwks
@@ -300,6 +302,8 @@ requests() {
     [ "$(value healthzPort)" = 0 ] || echo ask health kubelet "http://127.0.0.1:$(value healthzPort 10248)/healthz"
     ! is_plain_kubeconfig "$(value kubeconfig)" || echo as_kubelet "$(value kubeconfig)" "$node_name"
   fi
+  # kubectl reports a name server that refuses connections as an API server that refuses them.
+  for name in $(for file in $files; do server_in "$file"; done | host_in | grep '^[A-Za-z][^:]*$' | sort -u); do echo resolve "$name"; done
   backends=$(uncommented $HAPROXY | awk '$1 == "server" { print $3 }' | sort -u | head -n 12)
   checks=$(uncommented $HAPROXY | grep -E 'httpchk|http-check +send' | paths_in | head -n 2)
   for address in $backends; do
