@@ -30,7 +30,7 @@ import { CONTAINERD_CONFIG, defaultContainerdConfig } from "../../userland/conta
 import { archiveOf, SOURCES } from "../../userland/packages.ts";
 import { storePair } from "./certificate-store.ts";
 import { preparedPlan } from "./prepared-plan.ts";
-import { existsSync, mkdirSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 const UNIT = "/usr/lib/systemd/system/kubelet.service";
 const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
@@ -87,10 +87,12 @@ export function provisionPackages(tree: HostFiles, release: string): void {
 
 /**
  * Gives containerd the cgroup driver that kubeadm gives the kubelet. A stored host may lack the file, and gets it only
- * if its kubelet has that driver.
+ * if its kubelet has that driver or has not been set up. Another driver would stop its pods.
  */
 export function provisionContainerd(tree: HostFiles, release: string, isNew: boolean): void {
-  if (isNew || configLines(tree, KUBELET_CONFIG).includes("cgroupDriver: systemd"))
+  const config = configLines(tree, KUBELET_CONFIG);
+  const hasPods = statAt(tree, MANIFESTS)?.isDirectory() === true && readdirSync(tree.real(MANIFESTS)).length > 0;
+  if (isNew || (config.length === 0 && !hasPods) || config.includes("cgroupDriver: systemd"))
     put(tree, CONTAINERD_CONFIG, defaultContainerdConfig(release, true));
 }
 
