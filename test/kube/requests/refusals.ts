@@ -68,7 +68,7 @@ function patches(path: string, custom: boolean): ApiRequest[] {
       [{ op: "add", path: "/data/x", value: 5 }],
     ].map((body) => patch(OPERATIONS, body)),
     ...(custom ? [] : [patch(OPERATIONS, [{ op: "replace", path: "/data/none", value: "1" }])]),
-    patch(APPLY, "{", { except: YAML_WORDS }),
+    patch(APPLY, "{"),
     ...[
       "x",
       {},
