@@ -41,8 +41,11 @@ describe("zap log format", () => {
       /,"logger":"raft","caller":"v3@v3\.6\.0\/raft\.go:970","msg":"8e9e05c52164694d became leader at term 2"\}$/,
     );
   });
-  it("adds a stack trace to errors", () => {
-    expect(JSON.parse(written({}, (log) => log.error("no"))) as object).toHaveProperty("stacktrace");
+  it("adds a stack trace to errors, without this program's own frames", () => {
+    expect(JSON.parse(written({}, (log) => log.fatal("failed to open database"))) as object).toHaveProperty(
+      "stacktrace",
+      "backend/backend.go:205",
+    );
     expect(
       JSON.parse(
         written({}, (log) => log.warn("hm"))

@@ -3,7 +3,6 @@
  * (client/pkg/logutil/zap.go).
  */
 import type { Log, LogFields } from "../../etcd/server/log.ts";
-import { sourceStack } from "../../base/platform/node/source-stack.ts";
 import { callerOf } from "./log-callers.ts";
 import { LogSampler } from "./log-sampler.ts";
 import { type RotationSettings, openOutputs } from "./log-outputs.ts";
@@ -85,8 +84,8 @@ function pairs(fields: object, space: string): string {
 function render(settings: LogSettings, level: ZapLevel, message: string, allFields: LogFields, now: Date): string {
   const { logger, ...fields } = allFields;
   const caller = callerOf(message, typeof logger === "string" ? logger : "");
-  // zap adds a stack trace at level error and above
-  const stack = logLevels.indexOf(level) >= logLevels.indexOf("error") ? stackOf() : undefined;
+  // zap adds a stack trace at level error and above. Only its first frame is known in etcd's source.
+  const stack = logLevels.indexOf(level) >= logLevels.indexOf("error") ? caller : undefined;
   if (settings.format === "console") {
     const names = typeof logger === "string" ? `${logger}\t` : "";
     const tail = Object.values(fields).every((field) => field === undefined) ? "" : `\t{${pairs(fields, " ")}}`;
@@ -100,16 +99,6 @@ function render(settings: LogSettings, level: ZapLevel, message: string, allFiel
     msg: message,
   };
   return `{${pairs({ ...head, ...fields, stacktrace: stack }, "")}}\n`;
-}
-
-/** The current stack trace, without the logger's own frames. */
-function stackOf(): string | undefined {
-  const lines = (new Error().stack ?? "")
-    .split("\n")
-    .slice(1)
-    .map((line) => line.trim());
-  const first = lines.findLastIndex((line) => / (?:Object\.)?(?:write|render|stackOf|error|fatal|panic)\b/.test(line));
-  return sourceStack(lines.slice(first + 1).join("\n")) || undefined;
 }
 
 /** @throws LogOutputError if an output cannot be opened */
