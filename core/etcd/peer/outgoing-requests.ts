@@ -1,6 +1,7 @@
 /** Outgoing requests to peers: headers, address resolution, TLS, timeouts and status codes (rafthttp/util.go). */
 import type { Agent, ClientRequest, IncomingMessage } from "node:http";
 import type { Timer } from "../../base/platform/clock.ts";
+import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { plainAgent } from "../../base/tls/plain-agent.ts";
 import { refusedRequest } from "../../base/tls/refused-request.ts";
 import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
@@ -69,8 +70,10 @@ export class PeerAgents {
   }
 }
 
-/** The message of a request error, in Go's wording for TLS errors. */
-export function requestErrorText(error: Error): string {
+/** The message of a request error, in Go's wording for TLS errors and failed connections. */
+export function requestErrorText(error: Error & { readonly address?: string; readonly port?: number }): string {
+  const { address, port } = error;
+  if (address !== undefined && port !== undefined) return dialErrorText(error, `${address}:${port}`);
   return tlsErrorText(error) ?? error.message;
 }
 
