@@ -10,7 +10,7 @@ import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =
   "append,A: insert,I: delete,D: check,C: policy,P: new-chain,N: table,t: source,s,src: destination,d,dst: protocol,p,proto: match,m: " +
-  "dport,destination-port,dports: sport,source-port,sports: in-interface,i: out-interface,o: comment: jump,j: flush,F delete-chain,X zero,Z list,L list-rules,S numeric,n " +
+  "dport,destination-port,dports: sport,source-port,sports: ports: in-interface,i: out-interface,o: comment: jump,j: flush,F delete-chain,X zero,Z list,L list-rules,S numeric,n " +
   "verbose,v wait,w line-numbers";
 
 const CHAINS = ["INPUT", "FORWARD", "OUTPUT"] as const;
@@ -20,6 +20,8 @@ interface Rule {
   readonly text: string;
   readonly address: string | undefined;
   readonly port: string;
+  /** `--ports` matches the port on both sides of a connection. */
+  readonly isOwnPort: readonly boolean[];
   readonly isVrrp: boolean;
 }
 
@@ -48,8 +50,11 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
     throw new ToolError(`${here} is not this host`);
   const face = options.value("in-interface") ?? options.value("out-interface") ?? "eth0";
   if (face !== "eth0") throw new ToolError(`the lab supports only the interface eth0, not ${face}`);
-  const port = options.value("dport") ?? options.value("sport") ?? "";
-  const side = options.value("dport") === undefined ? "--sport" : "--dport";
+  const side = (["dport", "sport", "ports"] as const).find((one) => options.has(one));
+  const port = side === undefined ? "" : options.value(side)!;
+  if (side === "ports" && !options.values("match").includes("multiport"))
+    throw new ToolError('unknown option "--ports"', true);
+  const isOwnPort = side === "ports" ? [true, false] : [(chain === "INPUT") === (side === "dport")];
   const addresses = addressOf(far)?.split(",") ?? [undefined];
   return addresses.map((given) => {
     const address =
@@ -59,10 +64,10 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
       ...(address === undefined ? [] : [`${chain === "INPUT" ? "-s" : "-d"} ${address}/32`]),
       ...(isToGroup ? [`-d ${VRRP_GROUP}/32`] : []),
       ...(protocol === "all" ? [] : [`-p ${protocol}`]),
-      ...(port === "" ? [] : [`-m tcp ${side} ${port}`]),
+      ...(port === "" ? [] : [`-m ${side === "ports" ? "multiport" : "tcp"} --${side!} ${port}`]),
       "-j DROP",
     ];
-    return { text: parts.join(" "), address, port, isVrrp: isToGroup || protocol === "vrrp" };
+    return { text: parts.join(" "), address, port, isOwnPort, isVrrp: isToGroup || protocol === "vrrp" };
   });
 }
 
@@ -73,9 +78,10 @@ const inChain = (rules: readonly LinkRule[], chain: string | undefined): readonl
 function row({ text }: LinkRule, numeric: boolean): string {
   const anywhere = numeric ? "0.0.0.0/0" : "anywhere";
   const [from, to] = ["-s", "-d"].map((flag) => new RegExp(` ${flag} ([^ /]+)`).exec(text)?.[1] ?? anywhere);
-  const [, side, port] = /--([ds])port (\S+)/.exec(text) ?? [];
+  const [, side, port] = /--([ds]?)ports? (\S+)/.exec(text) ?? [];
+  const match = side === undefined ? "" : side === "" ? ` multiport ports ${port!}` : ` tcp ${side}pt:${port!}`;
   const protocol = / -p (\S+)/.exec(text)?.[1] ?? "all";
-  return `DROP       ${(numeric ? protocol.replace("vrrp", "112") : protocol).padEnd(4)} --  ${from!.padEnd(20)} ${to!.padEnd(20)}${side === undefined ? "" : ` tcp ${side}pt:${port!}`}\n`;
+  return `DROP       ${(numeric ? protocol.replace("vrrp", "112") : protocol).padEnd(4)} --  ${from!.padEnd(20)} ${to!.padEnd(20)}${match}\n`;
 }
 
 function listed(shell: ShellControl, chain: string | undefined, options: Arguments): string {
@@ -135,12 +141,11 @@ function perform(shell: ShellControl, options: Arguments): string {
     options.value("check"),
   ];
   if (added !== undefined) {
-    for (const { text, address, port, isVrrp } of rulesFor(shell, added, options)) {
+    for (const { text, address, port, isOwnPort, isVrrp } of rulesFor(shell, added, options)) {
       const addresses = address === undefined ? [] : [address];
-      const isOwnPort = (added === "INPUT") === (options.value("dport") !== undefined);
       const links = isVrrp
         ? droppedVrrp(shell, addresses, added === "INPUT")
-        : dropped(shell, { addresses, port, isOwnPort });
+        : isOwnPort.flatMap((isOwn) => dropped(shell, { addresses, port, isOwnPort: isOwn }));
       addRule(shell, "iptables", text, links, options.has("insert"));
     }
   } else if (deleted !== undefined) removeRules(shell.world.faults, found(shell, deleted, options));

@@ -69,6 +69,16 @@ describe("iptables", () => {
     await runLines(world, rule);
     expect(world.faults.list().map(({ id }) => id)).toEqual([effect]);
   });
+  it("blocks the connections in both directions for --ports", async () => {
+    const rule = "INPUT -s m2 -p tcp -m multiport --ports 2380 -j DROP";
+    const { out } = await runLines(world, `iptables -I ${rule}; iptables -S INPUT; iptables -nL INPUT`);
+    expect(out).toContain("-A INPUT -s 127.0.1.2/32 -p tcp -m multiport --ports 2380 -j DROP\n");
+    expect(out).toContain(" multiport ports 2380\n");
+    expect(world.faults.list().map(({ id }) => id)).toEqual(["firewall:m2>m1", "firewall:m1>m2"]);
+    const { err } = await runLines(world, `iptables -D ${rule}; iptables -A INPUT -p tcp --ports 2380 -j DROP`);
+    expect(err).toContain('unknown option "--ports"');
+    expect(faults()).toEqual([]);
+  });
   it("isolates a host until -F, and healing removes the rules", async () => {
     await runLines(world, "iptables -I INPUT -j DROP");
     expect(faults()).toHaveLength(4);
