@@ -386,7 +386,7 @@ export class SimulatedHost implements ShellHost {
     this.options.onPowerOff();
     await Promise.all([endOrphans(this, graceMs), this.services.close(graceMs)]);
     await this.kubeadm?.stopContainers(graceMs);
-    this.applicationPods.run([]);
+    this.applicationPods.stopAll();
     await this.processTable.stopRemaining(graceMs);
     this.network.setDown(true);
   }

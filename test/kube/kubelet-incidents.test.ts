@@ -103,6 +103,28 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     );
   });
 
+  it("a pod whose sandbox was stopped stays down while the file in resolvConf is missing", async () => {
+    const pods = "kubectl get pods --no-headers | awk '{ print $1, $2, $3, $4 }'";
+    const running = "crictl pods --namespace default | grep -oE 'spared|web' | sort";
+    for (const name of ["spared", "web"])
+      await run(`kubectl run ${name} --image nginx --overrides '{"spec": {"nodeName": "m2", "hostNetwork": true}}'`);
+    await eventually(running, "m2").toBe("spared\nweb\n");
+    await run(
+      `sed -i '/^resolvConf:/d' /var/lib/kubelet/config.yaml; echo 'resolvConf: /root/resolv.conf' >> /var/lib/kubelet/config.yaml
+      systemctl stop kubelet; crictl stopp $(crictl pods --name web -q); systemctl start kubelet`,
+      "m2",
+    );
+    await eventually(pods).toBe("spared 1/1 Running 0\nweb 0/1 ContainerCreating 0\n");
+    expect(await run(running, "m2")).toBe("spared\n");
+    expect(await run("journalctl -u kubelet --no-pager", "m2")).toContain(
+      '"Failed to generate sandbox config for pod" err="open /root/resolv.conf: no such file or directory" pod="default/web"',
+    );
+    await eventually("kubectl describe pod web").toContain("FailedCreatePodSandBox");
+    await run("touch /root/resolv.conf", "m2");
+    await eventually(pods).toBe("spared 1/1 Running 0\nweb 1/1 Running 1\n");
+    await eventually(running, "m2").toBe("spared\nweb\n");
+  });
+
   it("the log of a simulated pod needs a kubelet that runs and accepts the API server", async () => {
     const logs = "kubectl logs web";
     await run(`kubectl run web --image nginx --overrides '{"spec": {"nodeName": "m2", "hostNetwork": true}}'`);

@@ -18,6 +18,8 @@ const idOf = (...parts: unknown[]): string => createHash("sha256").update(JSON.s
 export class ApplicationPods {
   private running: readonly Running[] = [];
   private starts = 0;
+  /** UIDs of the pods that need a new sandbox */
+  private readonly stopped = new Set<string>();
 
   constructor(
     private readonly clock: Clock,
@@ -36,12 +38,25 @@ export class ApplicationPods {
       const { id = idOf(pod.uid, ++this.starts), startedAt = this.clock.now() } = before.get(pod.uid) ?? {};
       return { ...pod, id, startedAt };
     });
+    for (const { uid } of pods) this.stopped.delete(uid);
     if (!isSame) this.onChange();
+  }
+
+  /** Whether the pod's sandbox was stopped, and the pod has not run since. */
+  isStopped(uid: string): boolean {
+    return this.stopped.has(uid);
+  }
+
+  /** For a host that shuts down. */
+  stopAll(): void {
+    for (const { uid } of this.running) this.stopped.add(uid);
+    this.run([]);
   }
 
   /** The kubelet starts it again at its next sync. @param id of a pod or of one of its containers @returns false if there is none */
   stop(id: string): boolean {
     const podId = this.containerRows().find((row) => row.id === id)?.podId ?? id;
+    for (const pod of this.running) if (pod.id === id) this.stopped.add(pod.uid);
     const others = this.running.filter((pod) => pod.id !== podId);
     const isFound = others.length < this.running.length;
     this.run(others);

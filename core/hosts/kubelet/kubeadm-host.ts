@@ -101,6 +101,7 @@ export class KubeadmHost {
       write,
       pid,
       containers: this.containers,
+      applicationPods: this.options.applicationPods,
       world: this.options.world,
     });
   }

@@ -37,6 +37,8 @@ import { containerdVersion, type ContainerControl } from "../../userland/contain
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
+import type { ApplicationPods } from "./application-pods.ts";
+import { applicationSandboxes } from "./application-sandboxes.ts";
 import { BackOff } from "./back-off.ts";
 import type { ContainerRuntime } from "./container-runtime.ts";
 import { Klog } from "./klog.ts";
@@ -71,6 +73,7 @@ export interface KubeletOptions {
   readonly write: (line: string) => void;
   readonly pid: number;
   readonly containers: ContainerControl;
+  readonly applicationPods: ApplicationPods;
   readonly world: () => ShellWorld;
 }
 
@@ -312,7 +315,9 @@ export class Kubelet implements RunningService {
       { name: node, address },
       {
         ...network,
-        sandboxError: (uid) => sandboxProblem(this.sandboxSettings(), tree, uid)?.error ?? "",
+        sandboxes: applicationSandboxes(options.applicationPods, log, clock, (uid) =>
+          sandboxProblem(this.sandboxSettings(), tree, uid),
+        ),
       },
     );
     this.cluster.observe({ kind: "identity", identity: node });

@@ -12,7 +12,7 @@ import { type Container, type ContainerRuntime, type Sandbox, StartError } from 
 import { ImageError, imageNamed } from "./images.ts";
 import type { Klog } from "./klog.ts";
 import { type ProbeCall, Prober } from "./prober.ts";
-import type { SandboxProblem } from "./sandbox-problem.ts";
+import { logSandboxProblem, SANDBOX_RETRY_MS, type SandboxProblem } from "./sandbox-problem.ts";
 import { type ContainerSpec, fullName, type StaticPod } from "./static-pod.ts";
 import { mountsOf, setUpVolumes, VolumeError } from "./volumes.ts";
 
@@ -48,7 +48,6 @@ export interface Waiting {
 
 const RETRY_FIRST_MS = 1000;
 const RETRY_LONGEST_MS = 122_000;
-const SANDBOX_RETRY_MS = 10_000;
 
 export class PodWorker {
   private readonly probers = new Map<string, Prober>();
@@ -172,18 +171,10 @@ export class PodWorker {
     const { runtime, log, sandboxProblem, onChange } = this.options;
     const problem = sandboxProblem();
     if (problem === undefined) return runtime.runSandbox(pod);
-    const { step, error } = problem;
-    const name = JSON.stringify(`${pod.name}_${pod.namespace}(${pod.uid})`);
-    log.error("kuberuntime_sandbox.go:45", step, error, { pod: fullName(pod) });
-    log.error(
-      "pod_workers.go:1301",
-      "Error syncing pod, skipping",
-      `failed to "CreatePodSandbox" for ${name} with CreatePodSandboxError: ${JSON.stringify(`${step} ${name}: ${error}`)}`,
-      this.names(),
-    );
+    logSandboxProblem(log, pod, problem);
     for (const { name: container } of pod.containers)
       this.waits.set(container, { reason: "ContainerCreating", message: "" });
-    this.report("Warning", "FailedCreatePodSandBox", `Failed to create pod sandbox: ${error}`, "");
+    this.report("Warning", "FailedCreatePodSandBox", `Failed to create pod sandbox: ${problem.error}`, "");
     this.wakeIn(SANDBOX_RETRY_MS);
     onChange();
     return undefined;

@@ -5,7 +5,10 @@ import { noticeText } from "../../kubernetes/settings/notices.ts";
 import type { ContainerdConfig } from "../../userland/containerd-config.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { ImageError, imageNamed } from "./images.ts";
+import type { Klog } from "./klog.ts";
 import type { KubeletSettings } from "./settings.ts";
+
+export const SANDBOX_RETRY_MS = 10_000;
 
 export interface SandboxProblem {
   /** the kubelet's log message */
@@ -58,5 +61,20 @@ export function sandboxProblem(settings: SandboxSettings, tree: FileTree, podUid
   if (!isDriverRefused(settings)) return undefined;
   return refusal(
     `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups, got "/kubepods/burstable/pod${podUid}" instead: unknown`,
+  );
+}
+
+export function logSandboxProblem(
+  log: Klog,
+  { name, namespace, uid }: Readonly<Record<"name" | "namespace" | "uid", string>>,
+  { step, error }: SandboxProblem,
+): void {
+  const [pod, quoted] = [`${namespace}/${name}`, JSON.stringify(`${name}_${namespace}(${uid})`)];
+  log.error("kuberuntime_sandbox.go:45", step, error, { pod });
+  log.error(
+    "pod_workers.go:1301",
+    "Error syncing pod, skipping",
+    `failed to "CreatePodSandbox" for ${quoted} with CreatePodSandboxError: ${JSON.stringify(`${step} ${quoted}: ${error}`)}`,
+    { pod, podUID: uid },
   );
 }

@@ -23,12 +23,18 @@ const IDLE_MS = 10_000;
 /** The delay from binding to running, and from deletion to removal. */
 const START_MS = 700;
 
+export interface Sandboxes {
+  /** Whether the sandbox of a running pod was stopped, by crictl or by a reboot. */
+  isStopped(uid: string): boolean;
+  /** @returns why the pod cannot get a sandbox; "" if it can */
+  create(pod: KubeObject): string;
+}
+
 /** The pod hooks of a host that runs its own kubelet. */
 export interface PodHost {
   /** why pods cannot get an IP address; "" if they can */
   networkProblem(): string;
-  /** why the container runtime cannot create this pod; "" if it can */
-  sandboxError?(uid: string): string;
+  readonly sandboxes?: Sandboxes;
   /** Called when a pod's containers have started. */
   started(pod: KubeObject): void;
 }
@@ -74,6 +80,8 @@ export class SimulatedPods {
     const { uid = "", namespace = "", name = "", labels = {} } = pod.metadata;
     if (textAt(pod, "spec.nodeName") !== this.machine.name || isMirror(pod) || isSystemNamespace(namespace))
       return undefined;
+    // Its status may not show yet that it has stopped.
+    if (this.host?.sandboxes?.isStopped(uid) === true && this.host.sandboxes.create(pod) !== "") return undefined;
     const containers = listAt(pod, "status.containerStatuses")
       .filter((one) => at(one, "state.running") !== undefined)
       .map((one) => ({
@@ -173,7 +181,7 @@ export class SimulatedPods {
     return false;
   }
 
-  private async lacks(pod: KubeObject): Promise<Pick<PodEnvironment, "hindrance" | "unconfigured">> {
+  private async lacks(pod: KubeObject): Promise<Pick<PodEnvironment, "hindrance" | "unconfigured" | "isSandboxLost">> {
     const none = { hindrance: undefined, unconfigured: new Map() };
     const network =
       textAt(pod, "status.podIP") === "" && (pod["spec"] as JsonMap)["hostNetwork"] !== true
@@ -181,10 +189,19 @@ export class SimulatedPods {
         : "";
     if (network !== "") return { ...none, hindrance: ["NetworkNotReady", `network is not ready: ${network}`] };
     const statuses = listAt(pod, "status.containerStatuses");
-    if (statuses.length > 0 && statuses.every((one) => textAt(one, "containerID") !== "")) return none;
-    const sandbox = this.host?.sandboxError?.(pod.metadata.uid!) ?? "";
+    const hasStarted = statuses.length > 0 && statuses.every((one) => textAt(one, "containerID") !== "");
+    const isSandboxLost =
+      hasStarted &&
+      (this.host?.sandboxes?.isStopped(pod.metadata.uid!) === true ||
+        statuses.some((one) => textAt(one, "state.waiting.reason") === "ContainerCreating"));
+    const sandbox = hasStarted && !isSandboxLost ? "" : (this.host?.sandboxes?.create(pod) ?? "");
     if (sandbox !== "")
-      return { ...none, hindrance: ["FailedCreatePodSandBox", `Failed to create pod sandbox: ${sandbox}`] };
+      return {
+        ...none,
+        isSandboxLost,
+        hindrance: ["FailedCreatePodSandBox", `Failed to create pod sandbox: ${sandbox}`],
+      };
+    if (hasStarted) return none;
     return missingReferences(pod, (plural, name) =>
       this.cluster.read("", plural, pod.metadata.namespace!, name, NAME).catch((error: unknown) => {
         // the node authorizer has not seen this pod yet

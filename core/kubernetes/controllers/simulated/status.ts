@@ -25,6 +25,8 @@ export interface PodEnvironment {
   readonly podIp: string;
   /** the event reason and message if the sandbox cannot be created */
   readonly hindrance: readonly [reason: string, message: string] | undefined;
+  /** The pod has run, but its sandbox was stopped, and `hindrance` prevents a new sandbox. */
+  readonly isSandboxLost?: boolean;
   /** by container name: why its environment cannot be built */
   readonly unconfigured: ReadonlyMap<string, string>;
 }
@@ -87,12 +89,12 @@ class Stepper {
     const inits = first.map((spec) => {
       const status = free
         ? this.next(spec, known("initContainerStatuses", spec), spec["restartPolicy"] !== "Always")
-        : known("initContainerStatuses", spec);
+        : this.held(known("initContainerStatuses", spec));
       free &&= status["ready"] === true;
       return status;
     });
     const statuses = main.map((spec) =>
-      free ? this.next(spec, known("containerStatuses", spec), false) : known("containerStatuses", spec),
+      free ? this.next(spec, known("containerStatuses", spec), false) : this.held(known("containerStatuses", spec)),
     );
     // an ephemeral container is started only once
     const guests = listAt(pod, "spec.ephemeralContainers")
@@ -121,6 +123,16 @@ class Stepper {
       ...(guests.length > 0 && { ephemeralContainerStatuses: guests }),
     };
     return { status, events: this.events, inMs: this.inMs };
+  }
+
+  /** A container that cannot start now. If it was running, it has stopped with its sandbox. */
+  private held(before: JsonMap): JsonMap {
+    const startedAt = textAt(before, "state.running.startedAt");
+    if (this.around.isSandboxLost !== true || startedAt === "") return before;
+    const finishedAt = timeText(this.around.now);
+    const terminated = { exitCode: 0, reason: "Completed", startedAt, finishedAt, containerID: before["containerID"] };
+    const state = { waiting: { reason: "ContainerCreating" } };
+    return { ...before, ready: false, started: false, state, lastState: { terminated } };
   }
 
   private conditions(phase: string, inits: readonly JsonMap[], statuses: readonly JsonMap[]): readonly unknown[] {
