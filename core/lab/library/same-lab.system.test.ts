@@ -191,6 +191,18 @@ describe("a clone of a kubeadm lab", { timeout: 60_000 }, () => {
     expect(manifest).toContain(`--advertise-address=${lab.machine("m1").address}\n`);
     expect(manifest).not.toContain(".cert");
   });
+
+  it("keeps containerd in its crash loop, which ends when the configuration is repaired", async () => {
+    const first = await create({ voters: 1, flavour: "kubeadm" });
+    await first.type("sed -i s/true/True/ /etc/containerd/config.toml; systemctl restart containerd");
+    await expect.poll(() => first.type("systemctl is-active containerd"), PATIENT).toBe("activating\n");
+    await first.lab.close();
+    const { type, processes } = await open(await catalog.clone("one", "two"));
+    await expect.poll(() => type("systemctl is-active containerd"), PATIENT).toBe("activating\n");
+    await type("sed -i s/True/true/ /etc/containerd/config.toml");
+    await expect.poll(() => type("systemctl is-active containerd kubelet"), PATIENT).toBe("active\nactive\n");
+    await expect.poll(processes, PATIENT).toEqual(["running"]);
+  });
 });
 
 describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
