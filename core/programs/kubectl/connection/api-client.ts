@@ -12,7 +12,7 @@ import type { KubectlRun } from "../../../base/platform/address-book.ts";
 import { destination } from "../../../base/platform/confinement/sockets.ts";
 import { PlainAgent, request } from "../../../base/platform/confinement/http.ts";
 import type { ProgramIo } from "../../program.ts";
-import { ConnectionError, KubectlError, type Status, statusOf, StatusError } from "../failures.ts";
+import { ConnectionError, Exit, KubectlError, type Status, statusOf, StatusError } from "../failures.ts";
 import { isPlainObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
@@ -268,7 +268,9 @@ export class ApiClient {
     }
   }
 
-  private lost(method: string, path: string, asked: ApiRequestOptions, error: Error): ConnectionError {
+  private lost(method: string, path: string, asked: ApiRequestOptions, error: Error): ConnectionError | Exit {
+    // A signal ends the real kubectl before it can report anything.
+    if (this.io.signal.aborted) return new Exit(130);
     const url = this.urlOf(path, asked);
     const { host, port, protocol } = new URL(url);
     const address = port === "" ? `${host}:${protocol === "https:" ? 443 : 80}` : host;
