@@ -1,4 +1,6 @@
 /** Script lines that give a path to every flag, variable and configuration key of the servers. */
+import { flagTypeOf } from "../../../core/kubernetes/settings/flag-types.ts";
+import { refusedValue } from "../../../core/kubernetes/settings/refused-values.ts";
 import { flagTable } from "../../../core/programs/etcd/flag-table.ts";
 import { nestedKeys, securityKeys } from "../../../core/programs/etcd/sources.ts";
 import type { Flag } from "./help.ts";
@@ -149,9 +151,14 @@ const ENCRYPTION = {
 
 const serveApi = (settings: Settings): string => `serve kube-apiserver ${flagsOf({ ...APISERVER, ...settings })}`;
 
+/** The server refuses to start if such a flag has a path as its value. */
+const isValidated = (name: string): boolean =>
+  flagTypeOf(name) !== undefined ||
+  refusedValue("kube-apiserver", new Map(["audit-log-path", name].map((flag) => [flag, "/path"]))) !== undefined;
+
 /** Text flags without an effect. They are given together, in a server that must start, so that none hides another. */
 const isIgnored = ({ name, help }: Flag): boolean =>
-  /^ string .*has no effect/.test(help) && !/-(file|config|cert-key)$/.test(name);
+  /^ string .*has no effect/.test(help) && !/-(file|config|cert-key)$/.test(name) && !isValidated(name.slice(2));
 
 export function workingApiservers(path: string, flags: readonly Flag[]): string[] {
   return valuesOf(path).map((value) => {
