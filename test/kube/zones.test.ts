@@ -90,7 +90,7 @@ describe.skipIf(!isBuilt)("an API server in a zone (npm run build)", { timeout: 
     const { pid } = lab.machine("m2").services.status("kube-apiserver");
     await expect
       .poll(() => typed(`journalctl -u kube-apiserver | grep -F '[${pid!}]'`), WAIT)
-      .toContain('failed to connect to {Addr: "m1:2379"}');
+      .toContain('failed to connect to {Addr: "m1:2379", ServerName: "m1:2379", }');
     await typed("fault undo zone-isolated:etcd");
     await expect.poll(write, WAIT).toContain("annotated");
   });
