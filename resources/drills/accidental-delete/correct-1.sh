@@ -7,9 +7,10 @@ snapshot=/backup/tuesday.db
 {{end if}}
 cp $snapshot /tmp/copy.db
 etcd-dump-db iterate-bucket /tmp/copy.db key --decode > /tmp/dump.txt
+# The dump has every revision of a key, and begins with the newest.
 {
   echo
-  grep 'key "/config/{{team}}/' /tmp/dump.txt | awk -F'"' '{ print "put " $2 " " $4 }'
+  grep 'key "/config/{{team}}/' /tmp/dump.txt | awk -F'"' '!seen[$2]++ { print "put " $2 " " $4 }'
   echo
   echo
 } | etcdctl --endpoints={{m3.client}} txn
