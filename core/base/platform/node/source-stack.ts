@@ -27,7 +27,7 @@ function mapOf(script: string): SourceMap | undefined {
 }
 
 /** Replaces locations in built scripts with source locations; those without a map are unchanged. */
-export function sourceStack(stack: string): string {
+function sourceStack(stack: string): string {
   return stack.replace(PLACE, (place, script: string, line: string, column: string) => {
     const found = mapOf(script)?.findEntry(Number(line) - 1, Number(column) - 1);
     return found !== undefined && "originalSource" in found
