@@ -51,7 +51,7 @@ export function beforeLastExit(journal: readonly LogLine[]): LogLine[] {
   return lines.slice(
     Math.max(
       0,
-      before.findLastIndex(({ isFromSystemd, text }) => isFromSystemd && /^Start(?:ing|ed) /.test(text)),
+      before.findLastIndex(({ isFromSystemd, text }) => isFromSystemd && /^Starting |Scheduled restart/.test(text)),
     ),
   );
 }
