@@ -127,6 +127,16 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt || realVersion ===
       await close();
     });
 
+    test("a dropped file of a real host is drawn as a chain, with its broken link marked", async () => {
+      writeFileSync(path("cp1.txt"), realObservations()["apiserver-unknown-flag.broken"]!);
+      await window.drop(path("cp1.txt"));
+      await shows("diagnosis-verdict", "unknown flag: --authorization-modes");
+      const broken = page.getByTestId("diagnosis-chains").locator("[data-state=broken]");
+      expect(await broken.getAttribute("data-link")).toBe("api-server");
+      await accessible();
+      await close();
+    });
+
     test("a pasted log leads to its cause, and to the drill that practices the fix", async () => {
       const markup = "<b id=injected>";
       const log = readFileSync(path("m1.log"), "utf8").replaceAll("doesn't exist", `doesn't exist ${markup}`);

@@ -6,7 +6,7 @@
  * - control-plane.png shows three control planes and two workers, at the last step of a new Deployment's story.
  * - on-call.png shows an attempt at On call, with the clue in the terminal.
  * - backups.png shows what fills the snapshot of a real cluster.
- * - diagnosis.png shows why a real cluster does not start after a power loss. It needs real etcd.
+ * - diagnosis.png shows the chain of a real host whose API server has the wrong CA for etcd.
  * - history.png shows the sample of the guide "Undo a bad change", with the plan that undoes the bad change.
  */
 import { cpSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -14,10 +14,10 @@ import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import type { Distraction } from "../../core/drills/format/incidents/incident.ts";
 import { DrillLibrary } from "../../core/drills/format/library.ts";
+import { realObservations } from "../diagnosis/real-observations.ts";
 import { quorumLabOrThrow } from "../shell/quorum-lab.ts";
 import { chromiumPath } from "./browser.ts";
 import { WINDOW_SIZE as SIZE, withLabInBrowser } from "./lab-in-browser.ts";
-import { powerLoss } from "./power-loss.ts";
 
 if (chromiumPath === undefined)
   throw new Error("pictures need Chromium: apt-get install chromium, or CHROMIUM=/path/to/it");
@@ -90,23 +90,15 @@ async function backupSize(page: Page): Promise<void> {
 }
 
 async function diagnosis(page: Page, directory: string): Promise<void> {
-  await powerLoss(directory, 3);
-  // The fix would show the temporary directories of this computer.
-  for (const log of ["m1", "m2", "m3"].map((member) => join(directory, `${member}.log`)))
-    writeFileSync(log, readFileSync(log, "utf8").replace(/\/[\w./-]*\/m\d\.etcd/g, "/var/lib/etcd"));
+  const file = join(directory, "cp3.txt");
+  writeFileSync(file, realObservations()["apiserver-wrong-etcd-ca.broken"]!);
   await page.emulateMedia({ colorScheme: "light" });
   await page.getByTestId("view-backups").click();
   for (const tab of await page.getByRole("button", { name: /^Close etcd-/ }).all()) await tab.click();
   await page.getByTestId("backup-choose").waitFor();
   await page.getByTestId("diagnosis-show").click();
-  const add = async (button: string, ...names: string[]): Promise<void> => {
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByText(button).click()]);
-    await chooser.setFiles(names.map((name) => join(directory, name)));
-    await page.getByRole("button", { name: `Remove ${names.at(-1)}`, exact: true }).waitFor();
-    await page.getByTestId("diagnosis-verdict").first().waitFor();
-  };
-  await add("Add files...", "m1.log", "m2.log", "m3.log");
-  for (const member of ["m1", "m2", "m3"]) await add("Add a directory...", member);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByText("Add files...").click()]);
+  await chooser.setFiles(file);
   await page.getByRole("button", { name: "Practice in a drill" }).waitFor();
   await page.mouse.move(5, SIZE.height - 5);
 }

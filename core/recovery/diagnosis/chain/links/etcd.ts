@@ -16,6 +16,8 @@ import { editAndApply, examineOther } from "./fixes.ts";
 import { checkNamedFiles } from "./named-files.ts";
 
 const USUAL_DATA = LOCATIONS.kubeadm.data;
+/** A problem that lasts is logged again within this time. */
+const CURRENT_S = 15;
 /** What a member without data reports. */
 const WITHOUT_DATA = ["member-not-added", "member-data-lost", "join-failed", "initial-cluster-mismatch"];
 /** The causes that lie in a setting. The place of any other cause is the data directory. */
@@ -35,7 +37,10 @@ export const checkEtcd: LinkCheck = (host) => {
   checkPeerAddress(host, etcd);
   if (etcd.state === "failing") return explain(host, etcd) ?? working("");
   if (etcd.state === "unknown") {
-    for (const cause of host.loggedCauses) host.report(findingOf(host, cause));
+    // Nothing shows whether an older problem of a running member has ended.
+    const isCurrent = ({ evidence }: Cause): boolean =>
+      etcd.runs !== true || evidence.some(({ line, ageSeconds }) => (ageSeconds ?? (line ? Infinity : 0)) < CURRENT_S);
+    for (const cause of host.loggedCauses.filter(isCurrent)) host.report(findingOf(host, cause));
     return host.waiting("etcd") ?? host.unknown();
   }
   checkData(host, etcd);
