@@ -37,6 +37,7 @@ const PASTED = [
 export interface DiagnosedCluster extends Cluster {
   /** Runs a script as root, without the time limit of `run`. @returns its standard output */
   script(host: string, script: string): Promise<string>;
+  inflict(incident: Incident): Promise<unknown>;
 }
 
 interface Examined {
@@ -71,7 +72,7 @@ const faultyHost = ({ host, clue, component }: Incident, { layout }: Cluster): s
 async function cause(cluster: DiagnosedCluster, incident: Incident): Promise<void> {
   // The clue's command can be a write, which would change nothing the second time.
   const earlier = incident.alert.name === "KubeAPIWritesFailing" ? [] : await clueLines(cluster, incident);
-  await cluster.script(incident.host, `set -e\n${incident.breakScript}`);
+  await cluster.inflict(incident);
   await vi.waitUntil(async () => (await clueLines(cluster, incident)).some((one) => !earlier.includes(one)), SYMPTOM);
   await vi.waitUntil(() => fires(cluster, incident), SYMPTOM);
   await awaitConsequences();

@@ -7,7 +7,7 @@ import type { ExpectStatic } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { quote } from "../../core/base/text/shell-quote.ts";
 import { layoutOf } from "../../core/drills/format/incidents/catalog.ts";
-import { isIncident } from "../../core/drills/format/incidents/incident.ts";
+import { type Incident, isIncident } from "../../core/drills/format/incidents/incident.ts";
 import { CAUSE_CHECK } from "../../core/drills/format/incidents/with-incidents.ts";
 import { compareSolution, DrillLibrary, DrillRun, solutionOf } from "../../core/drills/index.ts";
 import { placesOf } from "../../core/drills/run/create-lab.ts";
@@ -60,7 +60,9 @@ export function diagnosedLab(run: DrillRun): DiagnosedCluster {
     await run.solve(`ssh ${host} ${quote(text)}`, terminal, AbortSignal.timeout(REPAIR_MS));
     return terminal.stdout.toString();
   };
-  return { ...clusterOf(run), script };
+  const inflict = ({ name }: Incident): Promise<void> =>
+    run.incidents.causeNamed(name, {}, AbortSignal.timeout(REPAIR_MS));
+  return { ...clusterOf(run), script, inflict };
 }
 
 export async function expectSameAsReal(run: DrillRun, real: Observation, expect: ExpectStatic): Promise<void> {

@@ -107,12 +107,16 @@ export class IncidentHosts implements DiagnosedCluster {
     expect(await this.becomesHealthy(300_000), "the restored cluster is healthy").toBe(true);
   }
 
+  inflict({ host, breakScript }: Incident): Promise<string> {
+    return this.script(host, `set -e\n${breakScript}`);
+  }
+
   /** Causes the incident, and waits for its clue and its alert. */
   async observe(incident: Incident, logDirectory?: string): Promise<Observation> {
     const { host, clue, alert, resolved, fingerprint } = incident;
     expect(await this.fires(incident), `${alert.name} fires on a healthy cluster`).toBe(false);
     const earlier = await clueLines(this, incident);
-    await this.script(host, `set -e\n${incident.breakScript}`);
+    await this.inflict(incident);
     const line = await vi
       .waitUntil(async () => (await clueLines(this, incident)).find((one) => !earlier.includes(one)), SYMPTOM)
       .catch(() => undefined);

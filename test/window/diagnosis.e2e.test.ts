@@ -1,10 +1,11 @@
 /** The diagnosis in the Your cluster view, with the built program and the files of real etcd. */
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
+import { realObservations } from "../diagnosis/real-observations.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { KEYS, powerLoss, realVersion } from "./power-loss.ts";

@@ -29,12 +29,20 @@ const WORDS =
 
 /** The line of the component's settings that an error is about: by its number, or by the rarest word that both have. */
 export function settingIn(facts: HostFacts, component: Component, error: string): Evidence | undefined {
-  const named = component.files.filter(({ file }) => wholeWord(file).test(error));
+  const isNamed = (file: string): boolean =>
+    wholeWord(file).test(error) || (file.endsWith(".toml") && error.includes("TOML"));
+  const named = component.files.filter(({ file }) => isNamed(file));
   const number = /(?:[Ll]ine |\.cfg:|: \(|row )(\d{1,6})\b/.exec(error)?.[1];
   if (named[0] !== undefined && number !== undefined) return facts.lineAt(named[0], Number(number));
+  const flags = [...component.flags.keys()];
   const own = [...component.files.map(({ file }) => file), component.name, component.program];
   const matches = [...error.matchAll(WORDS)]
     .map(([word]) => word.replace(/^-+|\.$/g, ""))
+    // Go's name of a flag's field, such as renewDeadline
+    .flatMap((word) => [
+      word,
+      ...flags.filter((flag) => /[A-Z]/.test(word) && flag.replaceAll("-", "").endsWith(word.toLowerCase())),
+    ])
     .filter((word) => word !== "" && !own.includes(word))
     .map((word) => ({ word, lines: facts.linesWith(named.length > 0 ? named : component.files, wholeWord(word)) }))
     .filter(({ lines }) => lines.length > 0)

@@ -1,11 +1,13 @@
-/** The rules of iptables that drop a connection. */
+/** The routes and the rules of iptables that drop a connection. */
+import { BlockList, isIPv4 } from "node:net";
 import { quote } from "../../../../base/text/shell-quote.ts";
 import { step } from "../../../procedures/index.ts";
 import type { Address } from "../model/answers.ts";
 import type { Finding } from "../model/examined-host.ts";
 import type { HostFacts } from "../model/host-facts.ts";
 
-type Blocked = Omit<Finding, "link">;
+/** Without a link, it belongs to the link whose connection is dropped. */
+type Blocked = Omit<Finding, "link"> & { readonly link?: "host" };
 
 const isDropping = (rule: string): boolean => /^-A (?!FORWARD).* -j (?:DROP|REJECT)\b/.test(rule);
 const rulesOf = (facts: HostFacts): readonly string[] => facts.seen.lines("firewall");
@@ -15,6 +17,33 @@ function hasPort(rule: string, port: number): boolean {
   return ranges
     .map((range) => range.split(":").map(Number))
     .some(([from = 0, to = from]) => from <= port && port <= to);
+}
+
+/** @param range an IPv4 address, with or without the length of a prefix */
+function covers(range: string | undefined, address: string): boolean {
+  const [, network = "", length = "32"] = /^([\d.]+)(?:\/([12]?\d|3[0-2]))?$/.exec(range ?? "") ?? [];
+  if (!isIPv4(network) || !isIPv4(address)) return false;
+  const list = new BlockList();
+  list.addSubnet(network, Number(length));
+  return list.check(address);
+}
+
+function deadRoute(facts: HostFacts, address: string): Blocked | undefined {
+  const [kind = "", range = ""] = facts.columns("dead-routes").find(([, one]) => covers(one, address)) ?? [];
+  if (range === "" || facts.isOwnAddress(address)) return undefined;
+  return {
+    link: "host",
+    id: "route-blocks",
+    summary: `A route of ${facts.name} discards all packets to ${address}.`,
+    place: `the route ${kind} ${range}`,
+    evidence: [{ file: "ip route", text: `${kind} ${range}` }],
+    fix: [
+      step(
+        "Delete that route, and correct the tool or the file that has set it.",
+        `ip route del ${quote(kind)} ${range}`,
+      ),
+    ],
+  };
 }
 
 function blocked(facts: HostFacts, what: string, rules: readonly string[]): Blocked | undefined {
@@ -39,9 +68,11 @@ function blocked(facts: HostFacts, what: string, rules: readonly string[]): Bloc
 /** Explains a connection that was seen to fail. */
 export function blockingRule(facts: HostFacts, { host, port }: Address): Blocked | undefined {
   const all = rulesOf(facts);
+  const route = deadRoute(facts, host);
+  if (route !== undefined) return route;
   const isAbout = (rule: string): boolean =>
     hasPort(rule, port) ||
-    (!/ports? /.test(rule) && new RegExp(`(?<!! )-[sd] ${host.replace(/\W/g, "\\$&")}/32`).test(rule));
+    (!/ports? |-i /.test(rule) && covers(/(?<!! )-[sd] (\S+)/.exec(rule)?.[1], host) && !facts.isOwnAddress(host));
   const rules = all.filter((rule) => isDropping(rule) && isAbout(rule));
   const isAllowed = facts.isOwnAddress(host) || all.some((rule) => rule.endsWith("ACCEPT") && hasPort(rule, port));
   return blocked(

@@ -1,16 +1,19 @@
 /** Why the kubelet and the runtime have not started a static pod. */
 import type { ChainLink } from "../../../../contract/diagnosis/chain.ts";
+import { quote } from "../../../../base/text/shell-quote.ts";
 import type { Evidence } from "../../../../contract/diagnosis/report.ts";
 import { step } from "../../../procedures/index.ts";
 import { evidenceText } from "../../logs/redaction.ts";
 import { type Component, titleOf } from "../model/component.ts";
-import type { ExaminedHost, Finding } from "../model/examined-host.ts";
+import { type ExaminedHost, type Finding, LINK_OF } from "../model/examined-host.ts";
 import { placeOf, wholeWord } from "../model/host-facts.ts";
 import { journalOf, type LogLine, quoted, reasonIn, recent } from "../model/log-lines.ts";
 import { editAndApply, restart } from "./fixes.ts";
 
 /** The kubelet's longest back-off is five minutes. */
 const BACK_OFF_MS = 6 * 60_000;
+/** The kubelet starts a changed pod only after its requests about the old pod have timed out. */
+const CHANGE_MS = 120_000;
 export const SANDBOX_ERROR = /CreatePodSandbox|create sandbox|RunPodSandbox|sandbox config/;
 
 interface Rule {
@@ -98,28 +101,32 @@ export function podProblem(host: ExaminedHost, component: Component): Finding | 
   );
   if (sandbox !== undefined) return sandboxFinding(host, sandbox);
   if (container !== undefined || component.runs === undefined) return undefined;
+  // The kubelet also complains of a manifest that is empty for a moment, while it is written.
   const error = lines.findLast(
-    ({ text }) => /^E\d{4} /.test(text) && !/mirror pod|dial tcp|status for pod/i.test(text),
+    ({ text }) => /^E\d{4} /.test(text) && !/mirror pod|dial tcp|status for pod|parse as pod/i.test(text),
   );
   const changed = facts.about(manifest!.file, "The kubelet should run this manifest.");
-  const summary = `The kubelet has not started ${titleOf(name)}${error ? `: ${reasonIn(error)}` : "."}`;
-  const wait = step("If the manifest has just been changed, wait for a minute, and run this again.");
-  return error === undefined
-    ? {
-        link: "kubelet",
-        id: "static-pod-not-started",
-        summary,
-        evidence: [changed],
-        fix: [wait, ...restart(...host.all("kubelet"))],
-      }
-    : {
-        link: "manifests",
-        id: "static-pod-not-started",
-        summary,
-        place: manifest!.file,
-        evidence: [quoted(facts, error), changed],
-        fix: editAndApply(component, changed, "correct what the error names."),
-      };
+  const common = {
+    id: "static-pod-not-started",
+    place: manifest!.file,
+    evidence: [...(error ? [quoted(facts, error)] : []), changed],
+  };
+  if (error !== undefined)
+    return {
+      ...common,
+      link: "manifests",
+      summary: `The kubelet has not started ${titleOf(name)}: ${reasonIn(error)}`,
+      fix: editAndApply(component, changed, "correct what the error names."),
+    };
+  const isNew = changed.ageSeconds! * 1000 < CHANGE_MS;
+  return {
+    ...common,
+    link: isNew ? LINK_OF[name] : "kubelet",
+    summary: isNew
+      ? `${title} has a changed manifest, and has not started yet.`
+      : `The kubelet has not started ${titleOf(name)}.`,
+    fix: isNew ? [step("Wait for a minute, and run this again.")] : restart(...host.all("kubelet")),
+  };
 }
 
 export function sandboxFinding(host: ExaminedHost, error: LogLine): Finding {
@@ -132,6 +139,18 @@ export function sandboxFinding(host: ExaminedHost, error: LogLine): Finding {
   const line: Evidence | undefined = words
     .flatMap(([, word]) => (/[./]/.test(word!) ? facts.linesWith(config, wholeWord(word!.replace(/:$/, ""))) : []))
     .at(0);
+  const programs = [...facts.paths].filter(([path, { isMissing }]) => path.endsWith("bin/runc") && !isMissing);
+  const [runc] =
+    error.text.includes("runc") && programs.every(([, { mode }]) => (mode & 0o111) === 0) ? (programs[0] ?? []) : [];
+  if (runc !== undefined)
+    return {
+      link: "runtime",
+      id: "sandbox-fails",
+      summary: `The container runtime cannot start pods, because ${runc} is not executable.`,
+      place: runc,
+      evidence: [quoted(facts, error)],
+      fix: [step("Make it executable. The kubelet tries again by itself.", `chmod 755 ${quote(runc)}`)],
+    };
   return {
     link: "runtime",
     id: "sandbox-fails",

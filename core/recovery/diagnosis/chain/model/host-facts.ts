@@ -19,6 +19,7 @@ export interface Unit {
 interface PathFacts {
   readonly isMissing: boolean;
   readonly bytes: number;
+  readonly mode: number;
   readonly changedAt: number;
 }
 
@@ -36,9 +37,14 @@ export class HostFacts {
     this.now = Number(seen.text("time")) * 1000;
     this.isOffline = seen.text("mode") === "--offline";
     this.paths = new Map(
-      this.rows("paths").map(([path = "", kind, bytes, seconds]) => [
+      this.rows("paths").map(([path = "", kind, bytes, seconds, mode = ""]) => [
         path,
-        { isMissing: kind === "missing", bytes: Number(bytes), changedAt: Number(seconds) * 1000 },
+        {
+          isMissing: kind === "missing",
+          bytes: Number(bytes),
+          mode: Number.parseInt(mode, 8),
+          changedAt: Number(seconds) * 1000,
+        },
       ]),
     );
     this.addresses = new Map(

@@ -110,6 +110,7 @@ journal_of() { timeout $LIMIT_S journalctl -q --no-pager -o short-iso "$@" | cut
 short_journal_of() { journal_of -n 3000 -u "$1" | last_of_each_kind | tail -n 400; }
 kernel_errors() { journal_of -k -n 2000 | grep -E 'Out of memory|out of memory|I/O error|-fs error|read-only' | tail -n 10; }
 end_of() { tail -n 1000 "$1" | cut -c 1-2000; }
+dead_routes() { ip route | grep -E '^(blackhole|unreachable|prohibit) '; }
 firewall() { iptables -S | grep -E 'DROP|REJECT|ACCEPT' | grep -vE 'KUBE-|cali-|CILIUM' | head -n 200; }
 
 show_journal() {
@@ -353,6 +354,7 @@ main() {
   section mode echo "$1"
   section addresses ip -o address
   section interfaces ip -o link
+  section dead-routes dead_routes
   section cpus nproc
   section memory cat /proc/meminfo
   section swap cat /proc/swaps
@@ -385,7 +387,7 @@ main() {
   section manifests printf '%s\n' $entries
   section paths show_paths $files $named $entries $K8S/manifests $K8S/static-pod-resources /var/lib/etcd/member /var/snap/microk8s \
     /etc/resolv.conf $(echo "$named" | grep etcd | grep -v "^$K8S" | sed 's|$|/member|') \
-    $(existing /etc/cni/net.d/* /var/lib/kubelet/pki/* $K8S/*.yaml* $K8S/*/*.yaml /root/*.yaml* /tmp/*.yaml)
+    $(existing /usr/*bin/runc /usr/local/*bin/runc /etc/cni/net.d/* /var/lib/kubelet/pki/* $K8S/*.yaml* $K8S/*/*.yaml /root/*.yaml* /tmp/*.yaml)
   section digests sha256sum /dev/null $(existing $(uncommented $files | grep -oE -- '--encryption-provider-config[= ]/[^" ]+' | paths_in))
   disks=$(for path in / /var/log /var/lib/etcd /var/lib/kubelet /var/lib/containerd /var/lib/rancher $(echo "$named" | grep etcd); do
     [ ! -d "$path" ] || echo "$path"
