@@ -35,6 +35,8 @@ const statesOf = ({ chains }: DiagnosisReport): Record<string, string> =>
 const idsOf = ({ causes }: DiagnosisReport): string[] => causes.map(({ id }) => id);
 const REQUESTS =
   /^(?:health|probe|metrics|members|kubeadm-objects|store|backend|as|server|token-keys|secrets|node|nodes)\b/;
+const renamed = (name: string): string =>
+  changed(HEALTHY, /^hostname$/, [name]).replace("--config=", "--hostname-override=cp1 $&");
 const withSwap = (text: string): string =>
   changed(text.replace("failSwapOn: false", ""), /^swap$/, ["Filename Type", "/swapfile file"]);
 
@@ -124,6 +126,20 @@ describe("the chain of a host", () => {
     expect((await reportOn(change(HEALTHY))).causes[0]).toMatchObject({ id, link });
   });
 
+  it("blames a route that discards the packets to the endpoint", async () => {
+    const worker = observed["hosts-entry-lost.repaired"]!;
+    const cutOff = changed(
+      worker,
+      /^as /,
+      ["Unable to connect to the server: dial tcp 10.77.0.100:8443: i/o timeout"],
+      1,
+    );
+    expect(idsOf(await reportOn(added(cutOff, "dead-routes", "blackhole 10.77.0.96/28")))).toEqual(["route-blocks"]);
+    expect(idsOf(await reportOn(added(cutOff, "dead-routes", "blackhole 10.244.1.0/26")))).toEqual([
+      "endpoint-unreachable",
+    ]);
+  });
+
   it("does not blame a firewall that lets the cluster's hosts in", async () => {
     const rules = [
       "-A INPUT -s 10.77.0.0/24 -p tcp -m tcp --dport 6443 -j ACCEPT",
@@ -185,11 +201,18 @@ describe("collected files", () => {
     expect([report.causes[0]!.id, JSON.stringify(report).includes("rm -r /")]).toEqual(["database-corrupt", false]);
   });
 
+  it("finds two owners of the virtual IP, unless the address has moved between the observations", async () => {
+    const since = (seconds: number): string =>
+      changed(renamed("cp2"), /^journal keepalived/, [
+        `${new Date(NOW + seconds * 1000).toISOString()} cp2 Keepalived_vrrp[1]: (a) Entering MASTER STATE`,
+      ]);
+    expect((await reportOn(HEALTHY, since(-60))).verdict).toContain("Both cp1 and cp2 have the virtual IP");
+    expect(idsOf(await reportOn(HEALTHY, since(60)))).toEqual([]);
+  });
+
   it("finds the host whose etcd belongs to another cluster", async () => {
-    const as = (name: string): string =>
-      changed(HEALTHY, /^hostname$/, [name]).replace("--config=", "--hostname-override=cp1 $&");
-    const other = as("cp3").replaceAll(/"cluster_id":"\d+"/g, '"cluster_id":"7"');
-    const { causes, chains } = await reportOn(HEALTHY, as("cp2"), other);
+    const other = renamed("cp3").replaceAll(/"cluster_id":"\d+"/g, '"cluster_id":"7"');
+    const { causes, chains } = await reportOn(HEALTHY, renamed("cp2"), other);
     expect([chains!.length, causes[0]]).toMatchObject([3, { id: "cluster-id-mismatch", host: "cp3" }]);
   });
 });

@@ -88,11 +88,9 @@ describe.skipIf(missing.length > 0)(`quorum-lab on a host${needs}`, { timeout: 1
     expect(said.substituted).toContain("wal-corrupt");
   });
 
-  it("finds the host's data directory, and does not read the journal of the real computer", () => {
-    expect(said.found).toMatch(
-      /\nRead: \/var\/lib\/etcd\/member\nNot read: journalctl -u etcd: on a lab's host, pipe it/,
-    );
-    expect(said.found).toMatch(/\/var\/lib\/etcd: etcd will start[^]*exit 0\n$/);
+  it("examines the lab's host, and not the real computer", () => {
+    expect(said.found).toMatch(/^m1, etcd: The unit etcd.service is stopped/);
+    expect(said.found).toMatch(/\/var\/lib\/etcd: etcd will start[^]*exit 1\n$/);
   });
 
   it("remembers a directory of backups in the home directory of the host's user", () => {

@@ -59,12 +59,8 @@ describeOnRealHosts("the command-line archive on a kubeadm host", (hosts) => {
     expect(await run("quorum-lab --version")).toMatch(/^quorum-lab \d/);
   });
 
-  it("diagnoses the host's etcd without arguments", async () => {
-    // On a busy computer it finds a slow disk, and exits with 1.
-    const { status, stdout, stderr } = await hosts.attempt("cp1", "quorum-lab diagnose");
-    expect([0, 1], stdout + stderr).toContain(status);
-    expect(stdout).toMatch(/Read: \/var\/log\/pods\/kube-system_etcd-cp1_/);
-    expect(stdout).toContain("Read: /var/lib/etcd/member");
+  it("examines the host, and finds it healthy", async () => {
+    expect(await hosts.until("cp1", "quorum-lab diagnose")).toMatch(/^Healthy: every link works on cp1/);
   });
 
   it("reports to an unprivileged user that diagnose needs root", async () => {

@@ -2,8 +2,10 @@
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { step } from "../../procedures/index.ts";
 import { endpointKubeconfig } from "./links/clients.ts";
+import { lastStateOf } from "./links/keepalived.ts";
 import { addressOf, jsonOf, webAnswer, works } from "./model/answers.ts";
 import type { ExaminedHost, Finding } from "./model/examined-host.ts";
+import { journalOf, quoted } from "./model/log-lines.ts";
 import { certificatesAt, publicKeysAt } from "./model/pem.ts";
 
 interface Shared {
@@ -85,17 +87,35 @@ export function compareHosts(hosts: readonly ExaminedHost[]): void {
   compareEncryption(hosts.filter((host) => host.get("kube-apiserver") !== undefined));
 }
 
-/** It is only a warning, because the address can have moved between two observations. */
+/** One host cannot see that another has its virtual IP too. */
 function compareOwners(hosts: readonly ExaminedHost[]): void {
-  const addressIn = (host: ExaminedHost): string => addressOf(endpointKubeconfig(host)?.server ?? "").host;
-  const owners = hosts.filter(
-    (host) => host.get("keepalived") !== undefined && host.facts.addresses.has(addressIn(host)),
+  const owners = hosts.flatMap((host) => {
+    const address = addressOf(endpointKubeconfig(host)?.server ?? "").host;
+    const state = lastStateOf(journalOf(host.facts, "keepalived"));
+    return host.get("keepalived") !== undefined && host.facts.addresses.has(address) ? { host, address, state } : [];
+  });
+  const [earlier, later] = owners.sort((a, b) => a.host.facts.now - b.host.facts.now);
+  // Otherwise the address has moved between the two observations.
+  if (later?.state === undefined || later.state.time > earlier!.host.facts.now) return;
+  const names = [earlier!, later].map(({ host }) => host.facts.name);
+  if (names[0] === names[1] || later.address !== earlier!.address) return;
+  const settings = [earlier!, later].flatMap(({ host }) =>
+    host.facts
+      .linesWith(host.get("keepalived")!.files, /virtual_router_id/)
+      .map((line) => ({ ...line, text: `${line.text} (${host.facts.name})` })),
   );
-  const [first, second] = owners;
-  if (second !== undefined && second.facts.name !== first!.facts.name)
-    second.warn(
-      `It had the virtual IP ${addressIn(second)}, and so had ${first!.facts.name}. Compare their keepalived.conf.`,
-    );
+  later.host.report({
+    link: "endpoint",
+    id: "virtual-ip-fails",
+    summary: `Both ${names.join(" and ")} have the virtual IP ${later.address}.`,
+    place: settings[0]?.file,
+    evidence: [...settings, quoted(later.host.facts, later.state)],
+    fix: [
+      step(
+        "Give both hosts the same virtual_router_id and authentication, and check that VRRP passes between them. Then restart keepalived.",
+      ),
+    ],
+  });
 }
 
 /** The files can differ during a rotation, or only in a comment. */

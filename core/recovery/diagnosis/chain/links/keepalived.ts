@@ -5,7 +5,7 @@ import { addressOf, works } from "../model/answers.ts";
 import { type ExaminedHost, isInUse } from "../model/examined-host.ts";
 import { placeOf, wholeWord } from "../model/host-facts.ts";
 import type { Kubeconfig } from "../model/kubeconfig.ts";
-import { journalOf, quoted, recent } from "../model/log-lines.ts";
+import { journalOf, type LogLine, quoted, recent } from "../model/log-lines.ts";
 import { reportFailure, startProblem } from "./failure.ts";
 import { blockedVrrp } from "./firewall.ts";
 import { editAndApply, restart } from "./fixes.ts";
@@ -18,6 +18,9 @@ const REFUSALS: readonly (readonly [logged: RegExp, setting: RegExp])[] = [
   [/advertisement interval|advert_int/, /advert_int/],
   [/ip address associated|VIP associated|ip number count/, /virtual_ipaddress/],
 ];
+
+export const lastStateOf = (log: readonly LogLine[]): LogLine | undefined =>
+  log.findLast(({ text }) => /Entering (?:MASTER|BACKUP|FAULT) STATE/.test(text));
 
 export function checkKeepalived(host: ExaminedHost, kubeconfig: Kubeconfig | undefined): void {
   const { facts } = host;
@@ -85,7 +88,7 @@ export function checkKeepalived(host: ExaminedHost, kubeconfig: Kubeconfig | und
       quoted(facts, refusal),
     );
   }
-  const state = run.findLast(({ text }) => /Entering (?:MASTER|BACKUP|FAULT) STATE/.test(text));
+  const state = lastStateOf(run);
   // The address moves a moment after the line is logged.
   const isSettled =
     isEndpoint &&
