@@ -1,5 +1,4 @@
 /** `quorum-lab diagnose`. */
-import { fstatSync } from "node:fs";
 import { goError } from "../base/platform/errno-text.ts";
 import { plainJson } from "../base/text/plain-json.ts";
 import type { CommandInput } from "./syntax/input.ts";
@@ -45,24 +44,16 @@ async function examine(call: BackupCall, platform: Platform | undefined): Promis
   const file = call.text("collect");
   if (file !== undefined) checkOutputFile(file, COLLECTED, (message) => new UsageError(message));
   const { report, collected } = await diagnoseHost({ ...call.task, platform, isOffline: call.input.has("offline") });
-  if (file === undefined) return withUnreadInput(report);
+  if (file === undefined) return report;
   // The disk of a broken host can be full, and the report is still needed.
   try {
     writeOutputFile(file, collected);
-    call.note(`Wrote ${file}. It has host names, addresses, settings and log lines, but no keys, tokens or data.`);
+    call.note(
+      `Wrote ${file}. It has no private keys and no data from etcd. It has settings and log lines, so read it before you publish it.`,
+    );
   } catch (error) {
     await call.print(call.json ? "" : diagnosisText(report));
     throw new UsageError(`cannot write the observations to ${file}: ${goError(error)}`);
   }
-  return withUnreadInput(report);
-}
-
-/**
- * Standard input is never read without "-": under ssh or cron it may stay open forever, or be the rest of a script.
- * But someone who has piped a log must not take this host's report for that log's.
- */
-function withUnreadInput(report: DiagnosisReport): DiagnosisReport {
-  if (report.host === undefined || process.stdin.isTTY || fstatSync(0).isCharacterDevice()) return report;
-  const notRead = [...report.host.notRead, "Standard input. If you piped a log, run `quorum-lab diagnose -`."];
-  return { ...report, host: { ...report.host, notRead } };
+  return report;
 }

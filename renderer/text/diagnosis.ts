@@ -53,7 +53,7 @@ export const diagnosisText = {
   chain: {
     title: "The chain of each host",
     hostName: "Host name",
-    observed: (at: number) => `observed ${dateTime(at)}`,
+    observed: dateTime,
     firstBroken: "first broken link",
     absent: "not on this host",
     linkOn: (link: ChainLink, host: string | undefined) => `${LINK_TITLES[link]}${onHost(host)}`,

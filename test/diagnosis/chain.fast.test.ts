@@ -3,9 +3,11 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { DiagnosisReport } from "../../core/contract/diagnosis/report.ts";
-import { diagnose, diagnosisText } from "../../core/recovery/diagnosis/index.ts";
+import { diagnose, diagnosisText, observationScript } from "../../core/recovery/diagnosis/index.ts";
+import { BackupError } from "../../core/recovery/etcd-files/index.ts";
 import { realObservations } from "./real-observations.ts";
 
 const observed = realObservations();
@@ -148,10 +150,27 @@ describe("the chain of a host", () => {
     expect(idsOf(await reportOn(changed(HEALTHY, /^firewall$/, rules)))).toEqual([]);
   });
 
+  it("does not blame a port's rule after a rule for the whole network, or a full root that is read-only", async () => {
+    const rules = ["-A INPUT -s 10.77.0.0/24 -j ACCEPT", "-A INPUT -p tcp -m tcp --dport 10250 -j DROP"];
+    const full = changed(
+      changed(HEALTHY, /^mounts$/, ["image / erofs ro 0 0", "/dev/sda /var xfs rw 0 0"]),
+      /^blocks$/,
+      ["Filesystem", "image 9 9 0 100% /"],
+    );
+    expect(idsOf(await reportOn(changed(full, /^firewall$/, rules)))).toEqual([]);
+  });
+
   it("passes no link whose request was not sent", async () => {
     const report = await reportOn(changed(changed(HEALTHY, REQUESTS), /^mode$/, ["--offline"]));
     expect(report.verdict).toMatch(/^No broken link was found on cp1, but 5 links were not seen to work/);
     expect(statesOf(report)).toMatchObject({ certificates: "working", etcd: "not-checked", endpoint: "not-checked" });
+  });
+
+  it("does not take an alarm from an old line of the log when it sends no request", async () => {
+    const line = `${new Date(NOW - 180_000).toISOString()} stderr F {"level":"warn","ts":"${new Date(NOW - 180_000).toISOString()}","caller":"etcdserver/a.go:1","msg":"alarm raised","alarm":"NOSPACE"}`;
+    const offline = changed(changed(HEALTHY, REQUESTS), /^log .*\/etcd\//, [line]);
+    expect(idsOf(await reportOn(line))).toEqual(["nospace"]);
+    expect(idsOf(await reportOn(offline))).toEqual([]);
   });
 
   it("checks only the host and the unit of K3s, and prints no command of kubeadm", async () => {
@@ -187,9 +206,37 @@ describe("collected files", () => {
 
   it.each([
     ["cut off", HEALTHY.slice(0, -100), /cut off/],
+    ["the script itself", observationScript(false), /is the script that observes/],
     ["from a later release", HEALTHY.replace("format 1", "format 2"), /format 2. Upgrade/],
     ["not collected as root", HEALTHY.replace("@ user\n|0", "@ user\n|1000"), /not collected as root/],
   ])("refuses a file that is %s", (_, text, message) => expect(reportOn(text)).rejects.toThrow(message));
+
+  it("gives a report or a clear refusal for any damaged file", async () => {
+    const texts = Object.values(observed).map((text) => text.split("\n"));
+    const damage = fc.array(
+      fc.tuple(fc.nat(), fc.nat(80), fc.constantFrom("", "|", "[", ":", " ", "://", "\\", "(", "-1")),
+      { minLength: 100, maxLength: 300 },
+    );
+    const property = fc.asyncProperty(fc.nat(texts.length - 1), damage, async (which, changes) => {
+      const lines = [...texts[which]!];
+      for (const [at, column, text] of changes) {
+        const line = 20 + ((at * 7919) % (lines.length - 30));
+        lines[line] = lines[line]!.slice(0, column) + text;
+      }
+      await reportOn(lines.join("\n")).then(diagnosisText, (error: unknown) =>
+        expect(error).toBeInstanceOf(BackupError),
+      );
+    });
+    await fc.assert(property, { numRuns: 15, endOnFailure: true });
+  });
+
+  it("uses only the newest file of a host", async () => {
+    const { verdict, notes } = await reportOn(HEALTHY, observed["kubelet-removed-flag.broken"]!);
+    expect([verdict, notes]).toEqual([
+      expect.stringMatching(/^Healthy/),
+      ["Only the newest observations of cp1 were used."],
+    ]);
+  });
 
   it("takes no command from a file", async () => {
     const text = observed["etcd-database-corrupt.broken"]!.replace(

@@ -25,10 +25,6 @@ export const DIFFERENCES: Readonly<Record<string, Difference>> = {
     parts: ["line"],
     reason: "A lab's members connect from 127.0.0.1, and a lab also logs the names in the rejected certificate.",
   },
-  "etcd-wrong-host-path": {
-    parts: ["containers"],
-    reason: "The stored state is from the half minute in which a real kubelet has not yet started the changed pod.",
-  },
   "haproxy-wrong-check-path": {
     parts: ["nodes"],
     reason: "The real workers kept their heartbeats, while every new connection failed. A lab's workers lose theirs.",

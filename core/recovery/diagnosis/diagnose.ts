@@ -28,16 +28,28 @@ export async function diagnose(given: readonly DiagnosisInput[], options: Option
         new ExaminedHost(new HostFacts(transcript)),
         "these observations were not collected as root. Collect them again, as in `ssh HOST sudo sh`.",
       );
+    const { newest, ignored } = newestOfEachHost(transcripts);
     const others = logs.length + members.length > 0 ? await reportOf(inputs, options) : undefined;
     const report = await chainReport(
-      transcripts.map((transcript) => ({ transcript })),
+      newest.map((transcript) => ({ transcript })),
       options,
       others,
     );
-    return others === undefined ? { ...report, notes } : report;
+    return { ...report, notes: [...ignored, ...(others?.notes ?? notes)] };
   } finally {
     inputs.close();
   }
+}
+
+/** An earlier file can show a fault that has been repaired since. */
+function newestOfEachHost(all: readonly Transcript[]): { newest: Transcript[]; ignored: string[] } {
+  const byHost = [...Map.groupBy(all, (one) => one.text("hostname"))];
+  return {
+    newest: byHost.map(([, own]) => own.reduce((a, b) => (Number(b.text("time")) >= Number(a.text("time")) ? b : a))),
+    ignored: byHost.flatMap(([host, own]) =>
+      own.length > 1 ? `Only the newest observations of ${host} were used.` : [],
+    ),
+  };
 }
 
 export interface Examination {

@@ -26,6 +26,7 @@ import {
 import { goError } from "../../base/platform/errno-text.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import type { BackupContainer } from "../../contract/backups/report.ts";
+import { isObservationScript } from "./chain/observe/script.ts";
 import { isTranscript, Transcript } from "./chain/observe/transcript.ts";
 import { isRelevant, type MemberLog } from "./logs/member-log.ts";
 import { readLog } from "./logs/read-log.ts";
@@ -142,14 +143,16 @@ export class LogSearch {
       const head = await chunks.peek(HEAD_BYTES);
       const format = formatOf(head);
       const encoding = format === "unknown" ? encodingOf(head) : undefined;
+      const start = encoding === undefined ? "" : new TextDecoder(encoding).decode(head);
       if (head.toString("latin1", 0, JOURNAL_SIGNATURE.length) === JOURNAL_SIGNATURE)
         this.skipped.push(`${name} is a binary journal of systemd. Print it as text with journalctl.`);
       else if (format === "database")
         this.skipped.push(
           `${name} is an etcd snapshot or database. Check it with \`quorum-lab backup check\`, or name the whole data directory.`,
         );
-      else if (encoding !== undefined && isTranscript(new TextDecoder(encoding).decode(head)))
-        await this.transcript(chunks, encoding);
+      else if (isObservationScript(start))
+        this.skipped.push(`${name} is the script that observes a host. Run it there as root, and diagnose its output.`);
+      else if (encoding !== undefined && isTranscript(start)) await this.transcript(chunks, encoding);
       else if (encoding !== undefined)
         await this.log(file === undefined ? chunks : this.counted(chunks), name, encoding);
       else if (!isContainer(format)) this.skip(format, name);

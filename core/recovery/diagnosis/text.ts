@@ -82,6 +82,7 @@ function chainBlocks(report: DiagnosisReport, chains: readonly ChainReport[], wi
     [plainLine(verdict)],
     ...chains.map(linesOf),
     ...causes.flatMap((cause, at) => linkBlocks(cause, at === 0, withAlternatives)),
+    causes[0]?.drill ? [`Practice it: quorum-lab drill run ${causes[0].drill}`] : [],
     section("Warnings", warnings.flatMap(bullet)),
     section("Next", next === undefined ? [] : stepLines(next, "  ")),
     section("Symptoms and other messages", symptoms.flatMap(symptomLines)),

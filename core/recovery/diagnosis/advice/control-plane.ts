@@ -57,7 +57,7 @@ export function adminKubeconfig(platform: Platform | undefined): FixStep {
   );
 }
 
-export function checkCertificates(platform: Platform | undefined): FixStep {
+function checkCertificates(platform: Platform | undefined): FixStep {
   const text = "On a control-plane host, check the clock, and see which certificates have expired.";
   if (isServer(platform))
     return step(

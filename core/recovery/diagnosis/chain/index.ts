@@ -8,7 +8,7 @@ import { Inputs } from "../inputs.ts";
 import { type Options, reportOf } from "../report.ts";
 import { compareHosts } from "./compare.ts";
 import { ExaminedHost, type Finding } from "./model/examined-host.ts";
-import { HostFacts } from "./model/host-facts.ts";
+import { HostFacts, wholeWord } from "./model/host-facts.ts";
 import type { Transcript } from "./observe/transcript.ts";
 import { storedFindings, withAges } from "./stored-findings.ts";
 import { chainOf, walk } from "./walk.ts";
@@ -38,8 +38,13 @@ export async function chainReport(
   compareHosts(hosts);
   const chains = hosts.map((host, at) => chainOf(host, outcomes[at]!));
   const rank = ({ link, isElsewhere }: Finding): number => CHAIN.indexOf(link) + (isElsewhere ? CHAIN.length : 0);
+  // What a host sees of another host's fault adds nothing to that host's own observations.
+  const broken = hosts.filter(({ findings }) => findings.some(({ isElsewhere }) => !isElsewhere));
+  const isEcho = (host: ExaminedHost, { isElsewhere, summary }: Finding): boolean =>
+    isElsewhere === true && broken.some((other) => other !== host && wholeWord(other.facts.name).test(summary));
   const found = hosts
     .flatMap((host) => host.findings.map((finding) => ({ host, finding })))
+    .filter(({ host, finding }) => !isEcho(host, finding))
     .sort((a, b) => rank(a.finding) - rank(b.finding));
   const causes = [...found.map(({ host, finding }) => causeOf(host, finding)), ...(others?.causes ?? [])];
   const all = [...reports, ...(others ? [others] : [])];
@@ -63,7 +68,7 @@ export async function chainReport(
     ),
     directories: all.flatMap(({ directories }) => directories),
     ...(others?.comparison && { comparison: others.comparison }),
-    notes: others?.notes ?? [],
+    notes: [],
   };
 }
 
@@ -73,7 +78,7 @@ async function reportOnLogs(host: ExaminedHost, options: Options): Promise<Diagn
   const { seen } = facts;
   const unit = distribution?.unit.name ?? host.get("etcd")?.unit?.name;
   const sections = [
-    ...seen.all("log").filter(({ title }) => distribution !== undefined || title[1]!.includes("/etcd/")),
+    ...seen.all("log").filter(({ title }) => distribution !== undefined || title[1]?.includes("/etcd/")),
     ...(unit === undefined ? [] : seen.all("journal", unit)),
   ];
   const platform = options.platform ?? host.platform;

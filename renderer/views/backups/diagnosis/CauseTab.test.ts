@@ -91,7 +91,7 @@ test("a chain has each link in order, with its state in words and its detail", a
   );
   expect(rows()).toEqual([
     [
-      `m2 observed ${dateTime(OBSERVED)}`,
+      `m2 ${dateTime(OBSERVED)}`,
       ...Array<string>(5).fill("working"),
       "first broken link",
       "waiting for etcd",

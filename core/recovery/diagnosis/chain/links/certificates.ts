@@ -2,9 +2,8 @@
 import type { X509Certificate } from "node:crypto";
 import { hostnameProblem, namesOf } from "../../../../base/tls/certificate-names.ts";
 import { pathToAuthority } from "../../../../base/tls/chain-problem.ts";
-import type { Evidence, FixStep } from "../../../../contract/diagnosis/report.ts";
+import type { Evidence } from "../../../../contract/diagnosis/report.ts";
 import { step } from "../../../procedures/index.ts";
-import { newKubeletCertificate } from "../../advice/control-plane.ts";
 import { addressOf, webAnswer } from "../model/answers.ts";
 import type { Component, ComponentName } from "../model/component.ts";
 import {
@@ -19,12 +18,11 @@ import { placeOf } from "../model/host-facts.ts";
 import { certificatesAt, publicKeysAt } from "../model/pem.ts";
 import { endpointKubeconfig, isOwnServer, serverAnswers } from "./clients.ts";
 import { type Credential, credentialsOf, kubeconfigsOf, type Use } from "./credentials.ts";
-import { asideOf, edit, editAndApply, restart } from "./fixes.ts";
+import { edit, editAndApply, restart, restartOf } from "./fixes.ts";
+import { renewal } from "./renewal.ts";
 
 const WARNING_DAYS = 14;
 const DAY_MS = 86_400_000;
-const RENEWABLE =
-  /^\/etc\/kubernetes\/(?:pki\/((?:etcd\/)?(?!ca|front-proxy-ca)[a-z-]+)\.crt|((?:admin|scheduler|controller-manager)\.conf))$/;
 
 export const checkCertificates: LinkCheck = (host) => {
   const { credentials, authorities } = credentialsOf(host);
@@ -58,8 +56,6 @@ export const checkCertificates: LinkCheck = (host) => {
   return isUnread ? notChecked("no openssl for the keys") : working("");
 };
 
-const restartOf = (...owners: (Component | undefined)[]): FixStep[] =>
-  restart(...new Set(owners.filter((one) => one !== undefined)));
 const unreadableId = (owner: Component | undefined): string =>
   owner?.name === "etcd" ? "certificate-unreadable" : "component-certificate-unreadable";
 const day = (time: Date): string => `${time.toISOString().slice(0, 16).replace("T", " ")} UTC`;
@@ -77,29 +73,6 @@ function described(host: ExaminedHost, file: string, certificate: X509Certificat
     file,
     `${subject}, issued by ${issuer}, valid from ${day(certificate.validFromDate)} to ${day(certificate.validToDate)}`,
   );
-}
-
-/** The steps that give a certificate a new key and new dates, from the CA on this host. */
-function renewal(host: ExaminedHost, { file, owner }: Use): FixStep[] {
-  const [, certificate, kubeconfig] = RENEWABLE.exec(file) ?? [];
-  const name = certificate?.replace("/", "-") ?? kubeconfig;
-  if (owner?.name === "kubelet" && host.isKubeadm) return newKubeletCertificate(host.platform);
-  if (file.startsWith("/root/"))
-    return [
-      step(
-        "Replace it with the cluster's own kubeconfig.",
-        `mv ${file} ${asideOf("kubeconfig")} && install -m 600 /etc/kubernetes/admin.conf ${file}`,
-      ),
-    ];
-  if (name === undefined || !host.isKubeadm)
-    return [step(`Keep a copy of ${file}, and issue it again from its CA.`), ...restartOf(owner)];
-  return [
-    step(
-      "Copy the present files, and renew the certificate. Then check the other control-plane hosts.",
-      `cp -a /etc/kubernetes ${asideOf("kubernetes")} && kubeadm certs renew ${name}`,
-    ),
-    ...restartOf(owner),
-  ];
 }
 
 function checkDates(host: ExaminedHost, use: Use, isAuthority: boolean): void {
@@ -263,7 +236,7 @@ function checkNames(host: ExaminedHost, credentials: readonly Credential[]): voi
   const attempts = [
     ...serverAnswers(host)
       .filter((one) => isOwnServer(host, one))
-      .map((answer) => ({ answer, url: endpointKubeconfig(host)!.server, flag: "tls-cert-file" })),
+      .map((answer) => ({ answer, url: endpointKubeconfig(host)?.server ?? "", flag: "tls-cert-file" })),
     ...kubeconfigs
       .filter(({ server }) => host.facts.isOwnAddress(addressOf(server).host))
       .map(({ answer, server }) => ({ answer, url: server, flag: "tls-cert-file" })),

@@ -191,7 +191,7 @@ function checkData(host: ExaminedHost, etcd: Component): void {
   // kubeadm gives the kubelet this file only after it has stored its objects.
   const certificate = Kubeconfig.at(facts, host.get("kubelet")?.pathOf("kubeconfig"))?.pathOf("client-certificate");
   const logged = host.loggedCauses.find(({ id }) => id === "member-data-lost");
-  const isOfKubeadm = host.isKubeadm && host.get("kube-apiserver") !== undefined && !etcd.flags.has("etcd-prefix");
+  const isOfKubeadm = host.isKubeadm && host.get("kube-apiserver")?.flags.has("etcd-prefix") === false;
   if (isCounted && !hasObjects && isOfKubeadm && certificate !== undefined && facts.has(certificate)) {
     const seen = [
       { file: counted!.target, text: "etcd has none of the ClusterRoleBindings that kubeadm creates." },

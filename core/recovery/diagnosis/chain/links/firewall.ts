@@ -88,7 +88,9 @@ export function blockingRule(facts: HostFacts, { host, port }: Address): Blocked
  */
 export function closedPort(facts: HostFacts, address: string | undefined, port: number): Blocked | undefined {
   const all = rulesOf(facts);
-  if (all.some((rule) => rule.endsWith("ACCEPT") && hasPort(rule, port) && !rule.includes("-i lo"))) return undefined;
+  const admits = (rule: string): boolean => hasPort(rule, port) || (/ -[si] /.test(rule) && !/ports? /.test(rule));
+  if (all.some((rule) => /^-A (?!FORWARD|OUTPUT).*ACCEPT$/.test(rule) && admits(rule) && !rule.includes("-i lo")))
+    return undefined;
   const device = facts.addresses.get(address ?? "");
   const isForAll = (rule: string): boolean => {
     const [, isNegated, source = ""] = /(! )?-s ([^\s/]+)/.exec(rule) ?? [];

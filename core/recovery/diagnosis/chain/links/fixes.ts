@@ -10,7 +10,7 @@ const NOW = "$(date +%s)";
 /** Not beside the file: the kubelet would run a copy of a manifest. */
 export const asideOf = (file: string): string => `${quote(`/root/${posix.basename(file)}`)}.${NOW}`;
 
-export const copyOf = (file: string): string => `cp -a ${quote(file)} ${asideOf(file)}`;
+const copyOf = (file: string): string => `cp -a ${quote(file)} ${asideOf(file)}`;
 
 /** @param change an instruction that completes "Copy the file, and then ..." */
 export const edit = ({ file }: Evidence, change: string): FixStep =>
@@ -36,9 +36,12 @@ export function restart(...components: readonly Component[]): FixStep[] {
 /** The kubelet applies a changed manifest by itself. */
 export function editAndApply(component: Component, line: Evidence, change: string): FixStep[] {
   return line.file === component.manifest?.file
-    ? [edit(line, `${change} The kubelet then starts the pod again.`)]
+    ? [edit(line, `${change} The kubelet then starts the pod again, which can take a minute.`)]
     : [edit(line, change), ...restart(component)];
 }
 
 export const examineOther = (host: string): FixStep =>
   step(`Run \`sudo quorum-lab diagnose\` on ${host}. If a host does not answer, check its power and its network.`);
+
+export const restartOf = (...owners: (Component | undefined)[]): FixStep[] =>
+  restart(...new Set(owners.filter((one) => one !== undefined)));

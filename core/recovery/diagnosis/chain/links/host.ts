@@ -40,7 +40,11 @@ function checkSpace(host: ExaminedHost): void {
   ] as const)
     for (const [, total, , left, used = "", mount = ""] of host.facts.columns(title)) {
       const percent = Number.parseInt(used);
-      if (!(Number(total) > 0 && percent >= FULL_PERCENT)) continue;
+      // The root of an image-based system is always full.
+      const isReadOnly = host.facts
+        .columns("mounts")
+        .some(([, at, , options]) => at === mount && /^ro\b/.test(options ?? ""));
+      if (isReadOnly || !(Number(total) > 0 && percent >= FULL_PERCENT)) continue;
       const what = title === "blocks" ? "space" : "inodes";
       const text = `${used} used, ${title === "blocks" ? formatBytes(Number(left) * KIB) : left} left`;
       const isFull = Number(left) < (title === "blocks" ? FREE_BYTES_MIN / KIB : 100);

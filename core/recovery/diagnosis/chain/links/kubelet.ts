@@ -114,6 +114,7 @@ function checkNode(host: ExaminedHost, kubelet: Component, renewedAt: number): O
   if (earlier !== undefined) return waitingFor(earlier.link);
   // A heartbeat is a write.
   if (isSilent && host.get("etcd")?.state === "failing") return waitingFor("etcd");
+  if (isSilent && host.get("kube-apiserver")?.isStarting) return waitingFor("api-server");
   const refusal = kubelet.log.findLast(({ text }) => text.includes("etcdserver: "));
   if (isSilent && refusal !== undefined) {
     host.report({

@@ -164,7 +164,8 @@ function checkProbes(host: ExaminedHost, component: Component, manifest: Parsed)
     .map(webAnswer)
     .find((probe) => !works(probe) && probe.status < 500 && !/timed out/.test(probe.evidence.text));
   if (failed === undefined || component.state !== "working") return;
-  const [probed, served] = [new URL(failed.target), new URL(health!.target)];
+  const [probed, served] = [URL.parse(failed.target), URL.parse(health!.target)];
+  if (probed === null || served === null) return;
   // It has started or stopped between the two requests.
   if (failed.status === 0 && probed.origin === served.origin) return;
   const isRefused = failed.failure === "unauthorized" && component.setting("anonymous-auth") === "false";

@@ -1,12 +1,13 @@
 /** Whether the files that a component's settings name exist, and are mounted into its container. */
 import { posix } from "node:path";
-import type { Evidence } from "../../../../contract/diagnosis/report.ts";
+import type { Evidence, FixStep } from "../../../../contract/diagnosis/report.ts";
 import { step } from "../../../procedures/index.ts";
 import { type Component, titleOf } from "../model/component.ts";
 import { type ExaminedHost, LINK_OF } from "../model/examined-host.ts";
 import { placeOf, wholeWord } from "../model/host-facts.ts";
 import { fatalLine, quoted } from "../model/log-lines.ts";
 import { editAndApply, restart } from "./fixes.ts";
+import { renewal } from "./renewal.ts";
 
 /** The flags whose files must exist at the start. */
 const INPUT = /^(?!bootstrap-|log-|config-dir)[\w-]*(?:file|config|-certificate|-key)$/;
@@ -66,12 +67,17 @@ function checkFile(host: ExaminedHost, component: Component, path: string, onHos
     place: isUsual ? onHost : placeOf(line),
     evidence: [line, ...complaint],
     fix: isUsual
-      ? [
-          step(
-            "Put the file back from a backup. The CAs and sa.* are the same on every control-plane host. kubeadm can make the other files again, with `kubeadm init phase` and the cluster's configuration.",
-          ),
-          ...restart(component),
-        ]
+      ? replacement(host, component, onHost)
       : editAndApply(component, line, "correct the path. If the path is right, put the file back."),
   });
+}
+
+function replacement(host: ExaminedHost, component: Component, path: string): FixStep[] {
+  const certificate = path.replace(/\.key$/, ".crt");
+  if (/(?:ca|sa)\.\w+$/.test(path))
+    return [step("Copy the file from another control-plane host, or from a backup."), ...restart(component)];
+  // A renewal makes a new key.
+  if (certificate !== path && host.facts.has(certificate))
+    return renewal(host, { file: certificate, owner: component });
+  return [step("Put the file back from a backup of this host."), ...restart(component)];
 }

@@ -73,9 +73,14 @@ const RULES: readonly Rule[] = [
 
 export function podProblem(host: ExaminedHost, component: Component): Finding | undefined {
   const { facts } = host;
-  const { name, title, manifest, lastContainer: container } = component;
+  const { name, title, manifest, lastContainer } = component;
+  const changedAt = facts.paths.get(manifest!.file)?.changedAt ?? 0;
+  const isNew = facts.now - changedAt < CHANGE_MS;
+  // A container of the earlier manifest says nothing about the present settings.
+  const container =
+    isNew && lastContainer !== undefined && lastContainer.startedAt < changedAt ? undefined : lastContainer;
   if (container?.isRunning === true) return undefined;
-  const since = Math.max(facts.paths.get(manifest!.file)?.changedAt ?? 0, container?.startedAt ?? 0);
+  const since = Math.max(changedAt, container?.startedAt ?? 0);
   const ofPod = new RegExp(`[/"]${name}-[\\w.-]+|/manifests/${name}\\.`);
   const all = journalOf(facts, "kubelet").filter(({ time, text }) => time >= since && ofPod.test(text));
   const lines = container === undefined ? all : recent(facts, all, BACK_OFF_MS);
@@ -118,7 +123,6 @@ export function podProblem(host: ExaminedHost, component: Component): Finding | 
       summary: `The kubelet has not started ${titleOf(name)}: ${reasonIn(error)}`,
       fix: editAndApply(component, changed, "correct what the error names."),
     };
-  const isNew = changed.ageSeconds! * 1000 < CHANGE_MS;
   return {
     ...common,
     link: isNew ? LINK_OF[name] : "kubelet",

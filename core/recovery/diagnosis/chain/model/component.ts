@@ -27,7 +27,7 @@ export type ComponentName =
   | "kube-vip";
 
 /** Each can begin a sentence. */
-export const TITLES: Readonly<Record<ComponentName, string>> = {
+const TITLES: Readonly<Record<ComponentName, string>> = {
   runtime: "The container runtime",
   kubelet: "The kubelet",
   etcd: "etcd",
@@ -134,7 +134,7 @@ export class Component {
     if (works(health)) return this.name !== "etcd" || health.body.includes('"health"') ? "working" : "failing";
     if (health.failure !== "unauthorized" && health.failure !== "forbidden") return "failing";
     // It refuses anonymous requests.
-    const asAdmin = this.facts.seen.first("server", new URL(health.target).host);
+    const asAdmin = this.facts.seen.first("server", URL.parse(health.target)?.host ?? "");
     return asAdmin === undefined ? "unknown" : asAdmin.status === 0 ? "working" : "failing";
   }
 
@@ -164,7 +164,7 @@ export class Component {
     }
     if (lastContainer?.isRunning === false) return logOf(facts, lastContainer.logPath);
     if (this.runs !== undefined) return recent(facts, logOf(facts, lastContainer?.logPath ?? ""));
-    const newest = facts.seen.all("log").find(({ title }) => title[1]!.includes(`/${this.name}/`));
+    const newest = facts.seen.all("log").find(({ title }) => title[1]?.includes(`/${this.name}/`));
     return logOf(facts, newest?.title[1] ?? "");
   }
 
@@ -220,7 +220,7 @@ function containerOf({ title, lines }: { title: readonly string[]; lines: readon
   const field = (name: string): string =>
     /: "?(.*?)"?,?$/.exec(lines.find((line) => line.trimStart().startsWith(`"${name}":`)) ?? "")?.[1] ?? "";
   return {
-    id: title[2]!.slice(0, 13),
+    id: title[2]?.slice(0, 13) ?? "",
     isRunning: field("state") === "CONTAINER_RUNNING",
     startedAt: Date.parse(field("startedAt")),
     finishedAt: Date.parse(field("finishedAt")),

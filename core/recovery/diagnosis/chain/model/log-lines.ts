@@ -44,7 +44,11 @@ export const recent = ({ now }: HostFacts, lines: readonly LogLine[], withinMs =
 
 /** What a unit logged when it last failed. Earlier failures may have been repaired. */
 export function beforeLastExit(journal: readonly LogLine[]): LogLine[] {
-  const exit = journal.findLast(({ isFromSystemd, text }) => isFromSystemd && /process exited|Failed with/.test(text));
+  const last = (pattern: RegExp): LogLine | undefined =>
+    journal.findLast(({ isFromSystemd, text }) => isFromSystemd && pattern.test(text));
+  const [exited, failed] = [last(/process exited/), last(/process exited|Failed with/)];
+  // At its limit of restarts, a unit fails once more without a process.
+  const exit = exited !== undefined && failed!.time - exited.time <= RECENT_MS ? exited : failed;
   if (exit === undefined) return [];
   const lines = journal.filter(({ time }) => time <= exit.time && exit.time - time <= EXIT_MS);
   const before = lines.slice(0, lines.indexOf(exit));

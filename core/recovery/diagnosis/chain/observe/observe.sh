@@ -81,8 +81,19 @@ files_of() {
     head -n 1 | grep . || files_of_unit "$1"
 }
 
+# People keep passwords in comments, and in any of HAProxy's many directives. Each line stays, because errors count lines.
+settings_in() {
+  case $1 in
+    *haproxy*.cfg)
+      sed -E -e 's/#.*//' -e 's|^([[:blank:]]*http-check +send).* (uri +/[^ ]*).*|\1 \2|' -e '/^[[:blank:]]*http-check send uri /b' \
+        -e '/^[[:blank:]]*(global|defaults|frontend|backend|listen|bind|mode|default.backend|(default-)?server|balance|timeout|option|http-check +(expect|connect))([[:blank:]]|.?$)/!s/^([[:blank:]]*[^[:blank:]]+)[[:blank:]].*/\1 hidden/' "$1"
+      ;;
+    *) sed -E -e 's/^([[:blank:]]*[#!]).*/\1/' -e "s/[[:blank:]]#[^\"']*\$//" "$1" ;;
+  esac
+}
+
 show_file() {
-  section "file $1" cat "$1"
+  section "file $1" settings_in "$1"
   key=$(sed -nE 's/^ *client-key-data: *"?([^" ]+).*/\1/p' "$1" 2>/dev/null | head -n 1)
   [ -z "$key" ] || section "public-key $1" embedded_public_key
 }

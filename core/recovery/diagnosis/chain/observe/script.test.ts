@@ -1,6 +1,9 @@
 /** The filter of the script that observes a host, with this computer's sh and sed. */
 import { execFileSync } from "node:child_process";
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { observationScript } from "./script.ts";
 
 const filtered = (...lines: string[]): string =>
@@ -45,3 +48,20 @@ describe.skipIf(process.platform !== "linux")("the script's filter", () => {
     "    server: https://10.0.0.1:6443",
   ])("keeps the setting %s", (line) => expect(filtered(line)).toBe(`|${line}\n`));
 });
+
+it.skipIf(process.platform !== "linux")(
+  "leaves out comments and unknown directives of HAProxy, and keeps their lines",
+  () => {
+    const directory = mkdtempSync(join(tmpdir(), "observe-"));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const shown = (name: string, text: string): string => {
+      writeFileSync(join(directory, name), text);
+      const script = observationScript(false).replace(/^main .*$/m, `settings_in ${name}`);
+      return execFileSync("sh", ["-c", script], { cwd: directory, encoding: "utf8" });
+    };
+    expect(shown("a.yaml", '# hunter2\na: b # hunter2\nc: "d # e"\n')).toBe('#\na: b\nc: "d # e"\n');
+    const config =
+      "# hunter2\n  http-request set-header A hunter2\n  http-check send hdr A hunter2 uri /readyz\n  mode tcp\n";
+    expect(shown("haproxy.cfg", config)).toBe("\n  http-request hidden\n  http-check send uri /readyz\n  mode tcp\n");
+  },
+);
