@@ -12,7 +12,7 @@
   const learn = app.feature(LearnStore);
 
   /** Outside the Your cluster view, only the name shows that a file is meant for it. */
-  const BACKUP_NAME = /\.(db|etcd|zip|tar|tgz|zst|log)(\.gz)?$|snapshot|backup/i;
+  const BACKUP_NAME = /\.(db|etcd|zip|tar|tgz|zst|log|txt)(\.gz)?$|snapshot|backup/i;
   const inBackups = $derived(preferences.get("view") === "backups");
   const inClass = $derived(preferences.get("view") === "learn" && learn.tab === "class");
   const t = $derived(inBackups ? text.drop.backup : inClass ? classText.drop : text.drop.any);

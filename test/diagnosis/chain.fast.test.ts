@@ -3,7 +3,7 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { DiagnosisReport } from "../../core/contract/diagnosis/report.ts";
 import { diagnose, diagnosisText, observationScript } from "../../core/recovery/diagnosis/index.ts";
@@ -161,7 +161,7 @@ describe("the chain of a host", () => {
   });
 
   it("passes no link whose request was not sent", async () => {
-    const report = await reportOn(changed(changed(HEALTHY, REQUESTS), /^mode$/, ["--offline"]));
+    const report = await reportOn(changed(changed(HEALTHY, REQUESTS), /^mode$/, ["offline"]));
     expect(report.verdict).toMatch(/^No broken link was found on cp1, but 5 links were not seen to work/);
     expect(statesOf(report)).toMatchObject({ certificates: "working", etcd: "not-checked", endpoint: "not-checked" });
   });

@@ -29,14 +29,14 @@ describe.skipIf(missing.length > 0)(`diagnose on a host${needs}`, { timeout: 600
       kept: "echo mine > notes.txt; quorum-lab diagnose --collect notes.txt; cat notes.txt",
       collected: `kubectl create secret generic a --from-literal=b=hunter2 > /dev/null
         quorum-lab diagnose --collect a.txt > /dev/null 2>&1; quorum-lab diagnose --script | ssh m1 sh > b.txt; cat a.txt b.txt`,
-      keys: "sed -sn 2p /etc/kubernetes/pki/*.key /etc/kubernetes/pki/etcd/*.key | cut -c 49-; grep -h key-data /etc/kubernetes/*.conf | cut -c 120-160",
+      keys: "sed -sn 2p /etc/kubernetes/pki/*.key /etc/kubernetes/pki/etcd/*.key; grep -h key-data /etc/kubernetes/*.conf | cut -c 120-160",
       emptied: `sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-new|' ${MANIFEST}
         until [ -e /var/lib/etcd-new/member/wal ] && curl -sfo /dev/null http://127.0.0.1:2381/health; do sleep 1; done
         quorum-lab diagnose --collect c.txt 2> /dev/null | head -1; quorum-lab diagnose c.txt | head -1
         quorum-lab diagnose --script | sh | quorum-lab diagnose - | head -1`,
     });
     expect(said.healthy).toMatch(/^Healthy: every link works on m1\.\n/);
-    expect(said.offline).toMatch(/^No broken link[^]*not checked \(--offline sends no request\)[^]*exit 3\n$/);
+    expect(said.offline).toMatch(/^No broken link[^]*not checked \(offline\)[^]*exit 3\n$/);
     expect(said.unprivileged).toMatch(/Run it as root[^]*exit 2\n$/);
     expect(said.misused).toMatch(/takes no PATH[^]*exit 2\n$/);
     expect(said.kept).toMatch(/it exists, and is not an earlier file[^]*\nmine\n/);
@@ -54,7 +54,7 @@ describe.skipIf(missing.length > 0)(`diagnose on a host${needs}`, { timeout: 600
       stopped: "systemctl stop etcd; quorum-lab diagnose",
       elsewhere: "for n in $(seq 20); do ssh m2 quorum-lab diagnose > report || break; sleep 1; done; cat report",
     });
-    expect(said.healthy).toMatch(/^Healthy[^]*Host +working\n {2}etcd +working \(3 members\)\n/);
+    expect(said.healthy).toMatch(/^Healthy[^]*etcd +working \(3 members\)\n/);
     expect(said.stopped).toMatch(/^m1, etcd: The unit etcd.service is stopped\.[^]*exit 1\n$/);
     expect(said.elsewhere).toMatch(/^m2, etcd: etcd has a quorum, but is not in contact with its member m1/);
   });

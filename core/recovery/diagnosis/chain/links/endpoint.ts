@@ -25,7 +25,8 @@ export const checkEndpoint: LinkCheck = (host) => {
   checkKeepalived(host, kubeconfig);
   const vip = host.get("kube-vip");
   if (vip?.state === "failing" && startProblem(host, vip) === undefined) reportFailure(host, vip);
-  if (kubeconfig === undefined) return balancer;
+  const isOnlyEtcd = host.all("kubelet", "kube-apiserver").length === 0;
+  if (kubeconfig === undefined || isOnlyEtcd) return balancer;
   const { answer, server } = kubeconfig;
   if (answer === undefined)
     return host.facts.isOffline ? host.unknown() : notChecked("no kubectl, or a credential plugin");

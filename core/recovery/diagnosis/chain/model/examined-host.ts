@@ -88,7 +88,8 @@ export class ExaminedHost {
     });
     this.addUnit("kubelet", facts.unit("kubelet"));
     const kubelet = this.get("kubelet");
-    this.isKubeadm = facts.has(ADMIN_CONF) || kubelet?.files.some(({ file }) => file.includes("kubeadm")) === true;
+    this.isKubeadm =
+      kubelet !== undefined && (facts.has(ADMIN_CONF) || kubelet.files.some(({ file }) => file.includes("kubeadm")));
     const all = facts.seen.lines("manifests").flatMap((path) => facts.file(path) ?? []);
     const own = all.filter(({ file }) => posix.dirname(file) === this.manifestDirectory);
     this.manifests = (own.length > 0 ? own : all).map(parsedYaml);
@@ -142,7 +143,7 @@ export class ExaminedHost {
 
   /** The outcome of a link that could not be asked. */
   unknown(): Outcome {
-    return notChecked(this.facts.isOffline ? "--offline sends no request" : "no request could be sent");
+    return notChecked(this.facts.isOffline ? "offline" : "no request could be sent");
   }
 
   private addUnit(name: ComponentName, unit: Unit | undefined): void {
@@ -157,9 +158,13 @@ export class ExaminedHost {
       );
     const unit = this.facts.unit(name);
     if (manifest !== undefined) this.components.set(name, new Component(this.facts, name, manifest, undefined));
-    // Debian's etcd and HAProxy are often installed, but not used.
-    else if (unit !== undefined && (isInUse(unit) || !this.isKubeadm || name === "haproxy" || name === "keepalived"))
-      this.addUnit(name, unit);
+    else if (unit !== undefined && (isInUse(unit) || this.expects(name))) this.addUnit(name, unit);
+  }
+
+  /** Whether a unit that is stopped and disabled is still a part of this host. A package is often installed only for its tools. */
+  private expects(name: ComponentName): boolean {
+    if (name === "haproxy" || name === "keepalived") return true;
+    return !this.isKubeadm && (name === "etcd" || this.facts.seen.lines("journal", name).length > 0);
   }
 }
 

@@ -1,5 +1,6 @@
 /** Typed answers from the observations of one host. It judges nothing. */
 import type { Evidence } from "../../../../contract/diagnosis/report.ts";
+import { OFFLINE } from "../observe/script.ts";
 import type { Transcript } from "../observe/transcript.ts";
 
 export interface TextFile {
@@ -35,7 +36,7 @@ export class HostFacts {
   constructor(readonly seen: Transcript) {
     this.name = seen.text("hostname");
     this.now = Number(seen.text("time")) * 1000;
-    this.isOffline = seen.text("mode") === "--offline";
+    this.isOffline = seen.text("mode") === OFFLINE;
     this.paths = new Map(
       this.rows("paths").map(([path = "", kind, bytes, seconds, mode = ""]) => [
         path,

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints what `quorum-lab diagnose` needs to know about this host. Run it as root. It writes no file, and connects only to
-# the addresses in the host's manifests, kubeconfigs and load balancer settings. With the argument --offline, it connects
+# the addresses in the host's manifests, kubeconfigs and load balancer settings. With the argument "offline", it connects
 # to no address. It judges nothing.
 #
 # Paths and addresses with spaces are not supported, so lists are split at white space.
@@ -354,7 +354,7 @@ programs() {
   echo section listeners ss -Hltnp
   text=$kubelet_text
   [ -z "$text" ] || echo show_runtime "$(value container-runtime-endpoint "$(value containerRuntimeEndpoint)")"
-  [ "$1" = --offline ] || requests
+  [ "$1" = offline ] || requests
 }
 
 main() {
