@@ -50,9 +50,9 @@ describe("the chain of a host", () => {
 
   it("calls an empty etcd broken, because the cluster had issued the kubelet's certificate", async () => {
     const empty = changed(HEALTHY, /^kubeadm-objects/, ["HTTP/2 200", "", '{"header":{"revision":"9"}}']);
-    expect((await reportOn(empty)).causes).toMatchObject([
-      { id: "member-data-lost", link: "etcd", dataAtRisk: expect.not.stringMatching("no$") },
-    ]);
+    expect(
+      (await reportOn(changed(empty, /^as /, ["Error from server (Forbidden): forbidden"], 1))).causes,
+    ).toMatchObject([{ id: "member-data-lost", link: "etcd", dataAtRisk: expect.not.stringMatching("no$") }]);
   });
 
   it("reports independent faults, in the order of the chain", async () => {

@@ -9,6 +9,7 @@ import { placeOf } from "../model/host-facts.ts";
 import { Kubeconfig } from "../model/kubeconfig.ts";
 import { fatalLine, lastErrors, quoted } from "../model/log-lines.ts";
 import { explainClient } from "./clients.ts";
+import { evidenceOfLoss } from "./empty-etcd.ts";
 import { reportFailure, startProblem } from "./failure.ts";
 import { editAndApply, restart } from "./fixes.ts";
 import { checkNamedFiles } from "./named-files.ts";
@@ -43,6 +44,7 @@ function checkController(host: ExaminedHost, component: Component): Outcome {
   const answer = kubeconfig?.answer;
   const earlier = state === "failing" ? startProblem(host, component) : host.waiting(name);
   if (earlier !== undefined) return earlier;
+  if (evidenceOfLoss(host) !== undefined) return waitingFor("etcd");
   const fatal = state === "failing" ? fatalLine(component.log) : undefined;
   const isCutOff = answer?.failure !== undefined && !/NotFound/.test(answer.evidence.text);
   if (isCutOff && (fatal === undefined || WITHOUT_SERVER.test(fatal.text)))

@@ -8,8 +8,8 @@ import { type Address, addressOf, type Answer, jsonOf, webAnswer, works } from "
 import type { Component } from "../model/component.ts";
 import { type ExaminedHost, type Finding, type LinkCheck, type Outcome, working } from "../model/examined-host.ts";
 import { placeOf, wholeWord } from "../model/host-facts.ts";
-import { Kubeconfig } from "../model/kubeconfig.ts";
 import { fatalLine, lastErrors, quoted } from "../model/log-lines.ts";
+import { evidenceOfLoss, kubeadmObjects } from "./empty-etcd.ts";
 import { listenersOn, reportFailure, settingIn, startProblem } from "./failure.ts";
 import { blockingRule, closedPort } from "./firewall.ts";
 import { editAndApply, examineOther } from "./fixes.ts";
@@ -182,31 +182,13 @@ function wrongDirectory(host: ExaminedHost, etcd: Component, seen: readonly Evid
   };
 }
 
-/** An empty etcd is healthy by its own account. */
 function checkData(host: ExaminedHost, etcd: Component): void {
-  const { facts } = host;
-  const counted = answerOf(host, "kubeadm-objects");
-  const isCounted = textAt(jsonOf(counted), "header.revision") !== "";
-  const hasObjects = Number(textAt(jsonOf(counted), "count")) > 0;
-  // kubeadm gives the kubelet this file only after it has stored its objects.
-  const certificate = Kubeconfig.at(facts, host.get("kubelet")?.pathOf("kubeconfig"))?.pathOf("client-certificate");
+  const seen = evidenceOfLoss(host);
   const logged = host.loggedCauses.find(({ id }) => id === "member-data-lost");
-  const isOfKubeadm = host.isKubeadm && host.get("kube-apiserver")?.flags.has("etcd-prefix") === false;
-  if (isCounted && !hasObjects && isOfKubeadm && certificate !== undefined && facts.has(certificate)) {
-    const seen = [
-      { file: counted!.target, text: "etcd has none of the ClusterRoleBindings that kubeadm creates." },
-      facts.about(certificate, "The cluster issued this certificate, so it had data."),
-    ];
-    host.report(
-      wrongDirectory(host, etcd, seen) ??
-        observed(
-          host,
-          "member-data-lost",
-          seen,
-          "etcd answers, but it is empty: the cluster's data is gone from this member.",
-        ),
-    );
-  } else if (logged !== undefined && !hasObjects)
+  const summary = "etcd answers, but it is empty: the cluster's data is gone from this member.";
+  if (seen !== undefined)
+    host.report(wrongDirectory(host, etcd, seen) ?? observed(host, "member-data-lost", seen, summary));
+  else if (logged !== undefined && !kubeadmObjects(host))
     host.report(wrongDirectory(host, etcd, logged.evidence) ?? findingOf(host, logged));
   if (!["true", "1"].includes(etcd.setting("force-new-cluster") ?? "")) return;
   const line = etcd.lineOf("force-new-cluster");

@@ -11,6 +11,7 @@ import { placeOf } from "../model/host-facts.ts";
 import { Kubeconfig } from "../model/kubeconfig.ts";
 import { lastErrors, quoted, reasonIn } from "../model/log-lines.ts";
 import { explainClient } from "./clients.ts";
+import { evidenceOfLoss } from "./empty-etcd.ts";
 import { reportFailure, startProblem, staticPods } from "./failure.ts";
 import { closedPort } from "./firewall.ts";
 import { editAndApply, examineOther, restart } from "./fixes.ts";
@@ -39,6 +40,7 @@ export const checkKubelet: LinkCheck = (host) => {
       host.waiting("kubelet") ?? (kubelet.state === "working" ? working("its node was not checked") : host.unknown())
     );
   if (host.waiting("kubelet") !== undefined) return host.waiting("kubelet");
+  if (evidenceOfLoss(host) !== undefined) return waitingFor("etcd");
   if (answer.failure === undefined)
     return checkNode(host, kubelet, Date.parse(textAt(jsonOf(answer), "spec.renewTime")));
   if (!/NotFound/.test(answer.evidence.text))
