@@ -128,6 +128,16 @@ describe("the chain of a host", () => {
     expect((await reportOn(change(HEALTHY))).causes[0]).toMatchObject({ id, link });
   });
 
+  it("says that a host without the kubelet's files has not joined, and does not ask for a pod network", async () => {
+    const reset = observed["hosts-entry-lost.repaired"]!.replace(
+      /^(\|\S+\/(?:config\.yaml|kubelet\.conf))\|regular.*/gm,
+      "$1|missing",
+    );
+    expect(idsOf(await reportOn(changed(reset, /^runtime /, ['"reason": "NetworkPluginNotReady"'])))).toEqual([
+      "node-not-joined",
+    ]);
+  });
+
   it("blames a route that discards the packets to the endpoint", async () => {
     const worker = observed["hosts-entry-lost.repaired"]!;
     const cutOff = changed(

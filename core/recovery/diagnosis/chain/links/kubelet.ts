@@ -23,6 +23,17 @@ const HEARTBEAT_MS = 40_000;
 export const checkKubelet: LinkCheck = (host) => {
   const kubelet = host.get("kubelet");
   if (kubelet === undefined) return undefined;
+  if (host.isUnused) {
+    host.report({
+      link: "kubelet",
+      id: "node-not-joined",
+      summary: "This host has not joined a cluster, or was reset: its kubelet has no configuration and no kubeconfig.",
+      place: kubelet.pathOf("config"),
+      evidence: [kubelet.lineOf("config")],
+      fix: [step("If it should be a node, run `kubeadm join` on it, or `kubeadm init` for a new cluster.")],
+    });
+    return working("");
+  }
   const kubeconfig = Kubeconfig.at(host.facts, kubelet.pathOf("kubeconfig"));
   checkNamedFiles(host, kubelet);
   checkPodPath(host, kubelet);

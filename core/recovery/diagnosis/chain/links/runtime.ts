@@ -28,7 +28,7 @@ export const checkRuntime: LinkCheck = (host) => {
   if (attempts.length === 0)
     return host.get("kubelet")?.state === "working" ? working("by the kubelet; no crictl") : notChecked("no crictl");
   if (answer === undefined) reportSilence(host, runtime, attempts.at(-1)!.lines.at(-1) ?? "It timed out.");
-  else if (/NetworkPluginNotReady/.test(answer.lines.join("\n"))) reportNetwork(host, runtime);
+  else if (/NetworkPluginNotReady/.test(answer.lines.join("\n")) && !host.isUnused) reportNetwork(host, runtime);
   else {
     const error = sandboxErrors(host).findLast(({ text }) => !/resolv/.test(text));
     if (error !== undefined) host.report({ ...sandboxFinding(host, error), affects: staticPods(host) });

@@ -104,6 +104,12 @@ export class ExaminedHost {
     return posix.resolve("/", this.get("kubelet")?.setting("pod-manifest-path", "staticPodPath") ?? MANIFESTS);
   }
 
+  /** kubeadm writes the kubelet's configuration and its kubeconfig when it sets the host up. */
+  get isUnused(): boolean {
+    const paths = ["config", "kubeconfig"].map((flag) => this.get("kubelet")?.pathOf(flag) ?? "");
+    return this.isKubeadm && this.manifests.length === 0 && paths.every((path) => this.facts.lacks(path));
+  }
+
   get platform(): Platform | undefined {
     if (this.distribution !== undefined) return this.distribution.platform;
     if (this.facts.has("/etc/kubernetes/static-pod-resources")) return "openshift";
