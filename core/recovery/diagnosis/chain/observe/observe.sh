@@ -98,7 +98,7 @@ show_file() {
   [ -z "$key" ] || section "public-key $1" embedded_public_key
 }
 
-embedded_public_key() { printf '%s\n' "$key" | base64 -d | public_key; }
+embedded_public_key() { printf '%s\n' "$key" | base64 -d | public_key -inform PEM; }
 public_key() { openssl pkey -pubout -passin pass:none "$@" 2>/dev/null; }
 
 show_pem() {
