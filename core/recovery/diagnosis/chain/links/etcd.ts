@@ -20,7 +20,7 @@ const USUAL_DATA = LOCATIONS.kubeadm.data;
 const CURRENT_S = 15;
 /** What a member without data reports. */
 const WITHOUT_DATA = ["member-not-added", "member-data-lost", "join-failed", "initial-cluster-mismatch"];
-/** The causes that lie in a setting. The place of any other cause is the data directory. */
+/** The causes for which a setting is wrong. The place of any other cause is the data directory. */
 const OF_SETTINGS = [
   "invalid-configuration",
   "address-in-use",
