@@ -11,8 +11,11 @@ export type ChangesFrame = Extract<BackendFrame, { type: "changes" }>;
 export interface LabBackend {
   /** The state after frame `seq`. Call this and `subscribe` in the same tick to get every later frame exactly once. */
   snapshot(): { seq: number; state: LabState };
-  /** Delivers frames in order, `seq` increasing by one. Returns the unsubscribe function. A listener must not throw. */
-  subscribe(listener: (frame: ChangesFrame) => void): () => void;
+  /**
+   * Delivers frames in order, `seq` increasing by one. Returns the unsubscribe function. A listener must not throw.
+   * @param isHidden the subscriber shows nothing, so the lab collects no detailed telemetry for it
+   */
+  subscribe(listener: (frame: ChangesFrame) => void, isHidden?: boolean): () => void;
   /**
    * Executes a command from the UI. `args` have been validated by `check.ts`.
    * @throws CommandError, or any error: the UI receives its message, and its `code` if that is a string

@@ -9,6 +9,8 @@ import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { HOST_ADDRESSES } from "../base/probe/channel.ts";
 import { WATCHING_EVERY_MS } from "../contract/recording/state.ts";
+import type { BackendFrame } from "../contract/protocol.ts";
+import { WindowSession } from "./ui-server/window-session.ts";
 import { reduce } from "../contract/reduce.ts";
 import type { LabState } from "../contract/state.ts";
 import { VIP_SHAPE } from "../contract/labs/state.ts";
@@ -286,6 +288,39 @@ describe("a lab", () => {
     expect(levels().at(-1)).toBe("on");
     stop();
     expect(levels().at(-1)).toBe("off");
+  });
+  it("sends its changes to a hidden window, and collects no details for it", async () => {
+    const { lab, members } = await make();
+    lab.start();
+    await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
+    const level = (): unknown => members[0]!.heard.findLast((word) => word.type === "watch")?.level;
+    const frames: BackendFrame[] = [];
+    const [session, other] = [new WindowSession(lab, (frame) => frames.push(frame)), new WindowSession(lab, () => 0)];
+    const hide = (hidden: boolean) =>
+      session.receive({ type: "command", id: 1, name: "window.hide", args: { hidden } });
+    session.start();
+    other.start();
+    await hide(true);
+    expect(level()).toBe("on");
+    other.close();
+    expect(level()).toBe("off");
+
+    const { id } = (await lab.execute("terminal.open", { host: "m2", columns: 80, rows: 24 })) as { id: string };
+    await lab.execute("terminal.input", { id, data: "echo $((6 * 7))\r" });
+    await lab.execute("member.kill", { host: "m3" });
+    const changes = () => frames.flatMap((frame) => (frame.type === "changes" ? frame.changes : []));
+    const output = () => changes().flatMap((change) => (change.type === "terminal.output" ? change.data : []));
+    await expect.poll(() => output().join("")).toContain("42\r\n");
+    await expect.poll(() => processes(lab)[2]).toBe("killed");
+    expect(level()).toBe("off");
+
+    await hide(false);
+    expect(level()).toBe("on");
+    const { state } = lab.snapshot();
+    const snapshots = frames.filter((frame) => frame.type === "snapshot");
+    expect(snapshots.map((first) => changes().reduce(reduce, first.state))).toEqual([state]);
+    session.close();
+    expect(level()).toBe("off");
   });
   it("reopens with the same state and addresses, and cannot be opened twice", async () => {
     const { lab, directory } = await make();

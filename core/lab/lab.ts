@@ -147,9 +147,9 @@ export class Lab implements LabBackend {
     return this.seen.feed.snapshot();
   }
 
-  subscribe(listener: (frame: ChangesFrame) => void): () => void {
+  subscribe(listener: (frame: ChangesFrame) => void, isHidden = false): () => void {
     const { feed } = this.seen;
-    const stop = feed.subscribe(listener);
+    const stop = feed.subscribe(listener, isHidden);
     this.look();
     return () => {
       stop();
@@ -217,7 +217,7 @@ export class Lab implements LabBackend {
     if (kept.status === "rejected") throw kept.reason;
   }
 
-  /** Members send detailed telemetry only while a window is subscribed. */
+  /** Members send detailed telemetry only while a window shows the lab. */
   private look(): void {
     const { seen, follower, poller } = this.parts;
     const { watched } = seen.feed;

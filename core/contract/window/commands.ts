@@ -13,6 +13,8 @@ export type ViewTopic = Infer<typeof viewTopic>;
 export const windowCommands = {
   /** Stores the UI settings, as serialized by the UI. The next page load receives them. */
   "window.keep": { ...servedBy("window"), args: v.object({ settings: textUpTo(SETTINGS_CHARS_MAX) }), reply: noReply },
+  /** A hidden window still gets every frame, but the lab collects only what it would collect without a window. */
+  "window.hide": { ...servedBy("window"), args: v.object({ hidden: v.boolean() }), reply: noReply },
   /** Subscribes or unsubscribes. `viewer` is an ID that the window chooses; `host` applies only to "journal". */
   "view.look": {
     ...READS_LAB,

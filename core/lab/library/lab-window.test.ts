@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { ChangesFrame } from "../../contract/backend.ts";
 import type { Lab } from "../lab.ts";
 import { LabWindow } from "./lab-window.ts";
@@ -24,4 +24,13 @@ test("a window that switches labs gets no changes of the new lab before its snap
   second.send(8);
   first.send(9);
   expect(received).toEqual(["snapshot 7", "changes 8"]);
+});
+
+test("a hidden window stays hidden when it switches labs", () => {
+  const [first, second] = [labWithPendingChanges(), labWithPendingChanges()];
+  const subscribe = vi.spyOn(second.lab, "subscribe");
+  const window = new LabWindow(first.lab, "first", { command: async () => null, closed: () => undefined });
+  window.subscribe(() => undefined, true);
+  window.show(second.lab, "second");
+  expect(subscribe).toHaveBeenCalledExactlyOnceWith(expect.any(Function), true);
 });

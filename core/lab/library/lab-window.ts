@@ -13,7 +13,8 @@ export interface LabWindowOptions {
 }
 
 export class LabWindow implements WindowBackend {
-  private listener: ((frame: ChangesFrame) => void) | undefined;
+  /** Subscribes the window to a lab. It is undefined while the window has no subscription. */
+  private follow: ((lab: Lab) => () => void) | undefined;
   private replaced: () => void = () => undefined;
   private stop: () => void = () => undefined;
 
@@ -32,11 +33,11 @@ export class LabWindow implements WindowBackend {
     return this.lab.snapshot();
   }
 
-  subscribe(listener: (frame: ChangesFrame) => void): () => void {
-    this.listener = listener;
-    this.stop = this.lab.subscribe(listener);
+  subscribe(listener: (frame: ChangesFrame) => void, isHidden = false): () => void {
+    this.follow = (lab) => lab.subscribe(listener, isHidden);
+    this.stop = this.follow(this.lab);
     return () => {
-      this.listener = undefined;
+      this.follow = undefined;
       this.stop();
     };
   }
@@ -58,7 +59,7 @@ export class LabWindow implements WindowBackend {
     this.id = id;
     // Taking the snapshot flushes the lab's pending changes, which the window must not apply to the previous lab.
     this.replaced();
-    if (this.listener !== undefined) this.stop = lab.subscribe(this.listener);
+    if (this.follow !== undefined) this.stop = this.follow(lab);
   }
 
   close(): void {

@@ -56,7 +56,7 @@ interface PendingLog {
 
 export class ChangeFeed {
   private seq = 0;
-  private readonly listeners = new Set<(frame: ChangesFrame) => void>();
+  private readonly listeners = new Map<(frame: ChangesFrame) => void, { readonly isHidden: boolean }>();
   private recorder: ((frame: ChangesFrame) => void) | undefined;
   private filter: ((change: Change) => Change[]) | undefined;
   private timer: Timer | undefined;
@@ -90,8 +90,9 @@ export class ChangeFeed {
   get state(): LabState {
     return this.current;
   }
+  /** Whether a subscriber shows the lab. */
   get watched(): boolean {
-    return this.listeners.size > 0;
+    return this.listeners.values().some(({ isHidden }) => !isHidden);
   }
 
   snapshot(): { seq: number; state: LabState } {
@@ -99,8 +100,8 @@ export class ChangeFeed {
     return { seq: this.seq, state: this.current };
   }
 
-  subscribe(listener: (frame: ChangesFrame) => void): () => void {
-    this.listeners.add(listener);
+  subscribe(listener: (frame: ChangesFrame) => void, isHidden = false): () => void {
+    this.listeners.set(listener, { isHidden });
     return () => this.listeners.delete(listener);
   }
 
@@ -209,7 +210,7 @@ export class ChangeFeed {
    */
   pass(change: TransientChange, wait = change.type === "meters" ? CALM_MS : 0): void {
     // snapshot files are sent only when they change, so they must be recorded even without subscribers
-    if (this.listeners.size === 0 && change.type !== "snapshots") return;
+    if (!this.watched && change.type !== "snapshots") return;
     if (change.type === "snapshots" || change.type === "watching") {
       const same = (one: Change): boolean =>
         one.type === change.type &&
@@ -263,7 +264,7 @@ export class ChangeFeed {
     this.seq++;
     const frame: ChangesFrame = { type: "changes", seq: this.seq, at: this.clock.now(), changes };
     this.recorder?.(frame);
-    for (const listener of [...this.listeners]) listener(frame);
+    for (const listener of [...this.listeners.keys()]) listener(frame);
   }
 
   stop(): void {

@@ -44,13 +44,20 @@ export class WindowSession {
   /** the window's subscriptions, by name */
   readonly #looks = new Map<string, Look>();
   #closed = false;
+  #isHidden = false;
   #stop: () => void = () => undefined;
 
-  /** @param send sends one frame to the window; must not throw */
   readonly #handlers: Handlers<CommandsOf<"window">> = {
     "window.keep": ({ settings }) => this.#settings?.keep(settings),
+    "window.hide": ({ hidden }) => {
+      if (hidden === this.#isHidden || this.#closed) return;
+      this.#isHidden = hidden;
+      this.#stop();
+      this.#follow();
+    },
   };
 
+  /** @param send sends one frame to the window; must not throw */
   constructor(host: LabBackend | MultiLabBackend, send: (frame: BackendFrame) => void, settings?: UiSettingsFile) {
     this.#window = "forWindow" in host ? host.forWindow() : undefined;
     this.#host = "forWindow" in host ? this.#window! : host;
@@ -62,11 +69,15 @@ export class WindowSession {
   start(): void {
     this.#window?.onReplaced(() => this.resync());
     this.resync();
+    this.#follow();
+  }
+
+  #follow(): void {
     this.#stop = this.#host.subscribe((frame) => {
       if (this.#closed || frame.seq <= this.#sent) return;
       this.#sent = frame.seq;
       this.#send(frame);
-    });
+    }, this.#isHidden);
   }
 
   /** Sends a new snapshot, when the window has just connected or has missed a frame. */
