@@ -1,9 +1,11 @@
 <!-- Outlines the element that a step refers to. It does not intercept clicks. -->
 <script lang="ts">
-  import { onMount } from "svelte";
+  import { useApp } from "../state/app.svelte.ts";
+  import { everySecond } from "../state/seconds.ts";
   import { inPixelsOf } from "../styles/zoom.ts";
 
   const { name }: { name: string } = $props();
+  const { activity } = useApp();
   /** Polled, because elements appear late and move with panes and members, and no single event covers that. */
   const LOOK_MS = 100;
   const GAP = 4;
@@ -31,8 +33,10 @@
       outline.style[side] = `${inPixelsOf(outline, box?.[side] ?? 0)}px`;
   }
 
-  onMount(() => {
-    const timer = setInterval(() => (box = measure()), LOOK_MS);
+  $effect(() => {
+    const look = (): void => void (box = measure());
+    if (activity.isCalm) return everySecond(look);
+    const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
   });
 </script>

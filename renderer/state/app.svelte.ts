@@ -4,6 +4,7 @@ import { on } from "svelte/events";
 import type { BackendConnection } from "../../core/contract/protocol.ts";
 import { Tooltip } from "../glossary/tooltip.svelte.ts";
 import { createLinkResolver } from "../terminal/link-resolver.ts";
+import { Activity } from "./activity.svelte.ts";
 import { DrillsStore } from "./drills.svelte.ts";
 import { KeepingStore } from "./keeping.svelte.ts";
 import { KeysStore } from "./keys.svelte.ts";
@@ -25,6 +26,7 @@ type Feature<Store> = new (app: App) => Store;
 
 export class App {
   readonly screen = new Screen();
+  readonly activity = new Activity(() => this.screen.presenting);
   readonly tooltip = new Tooltip();
   readonly keeping = new KeepingStore();
   readonly lab: LabStore;
@@ -44,8 +46,8 @@ export class App {
   readonly #features = new Map<Feature<unknown>, unknown>();
 
   constructor(connection: BackendConnection) {
-    const { screen } = this;
-    const lab = (this.lab = new LabStore(connection));
+    const { screen, activity } = this;
+    const lab = (this.lab = new LabStore(connection, activity));
     const preferences = (this.preferences = new Preferences(lab));
     this.labs = new LabsStore(lab);
     this.drills = new DrillsStore(lab, this.labs, preferences);
@@ -61,7 +63,8 @@ export class App {
     this.welcome = new WelcomeStore(lab, preferences, screen, this.drills, this.navigation);
     // The stores are created outside this root, so that an error in a derived value reaches the boundary of its reader.
     this.stopEffects = $effect.root(() => {
-      for (const store of [screen, this.drills, this.navigation, this.watching, this.terminals, this.welcome])
+      const { drills, navigation, watching, terminals, welcome } = this;
+      for (const store of [screen, activity, lab, drills, navigation, watching, terminals, welcome])
         store.startEffects();
     });
   }

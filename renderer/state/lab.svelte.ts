@@ -1,6 +1,6 @@
 /**
- * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame. Events
- * (messages, key changes, terminal output) go to listeners immediately.
+ * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame, or once a second
+ * while the window is calm or hidden. Events (messages, key changes, terminal output) go to listeners immediately.
  */
 import { isStateChange, type StateChange, type Change } from "../../core/contract/changes.ts";
 import { type Args, type CommandWith, entryOf, type CommandName, type Reply } from "../../core/contract/commands.ts";
@@ -18,13 +18,17 @@ import type { Zone } from "../../core/contract/zones/state.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { clusterStatusOf } from "../derive/cluster-status.ts";
 import { statusMessageOf } from "../derive/headline.ts";
+import { isInSlowMotion, isRoutine } from "../derive/routine.ts";
 import { CommandChannel } from "../link/commands.ts";
+import type { Activity } from "./activity.svelte.ts";
 import { faultsOfTimeline, spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";
+import { everySecond, untilNextSecond } from "./seconds.ts";
 import { stable } from "./stable.svelte.ts";
 import { wantedLab, wantLab } from "./which-lab.ts";
 import { text } from "../text/index.ts";
 import { untrack } from "svelte";
+import { on } from "svelte/events";
 
 /** A closed terminal changes the state too. */
 type EventChange = Exclude<Change, Exclude<StateChange, { type: "terminal.closed" }>>;
@@ -34,15 +38,15 @@ type EventListener<T extends EventChange["type"]> = (change: Extract<EventChange
 const UNSEEN_MS = 250;
 /** The step in which the time strip advances under load. */
 const STRIP_STEP_MS = 1000;
-/** Without updates the time strip advances only this often, because each render costs CPU time. */
-const SILENT_MS = 5000;
+/** In a calm window or without updates, the time strip advances only this often, because each render costs CPU time. */
+const CALM_STRIP_STEP_MS = 5000;
 /**
  * A batch of this many entries is too fast to read, and is rendered at most every FLOOD_MS. Smaller batches are
  * rendered immediately.
  */
 const FLOOD_ENTRIES = 8;
 const FLOOD_MS = 50;
-/** The limit on changes that wait for an animation frame. A background window gets no frames. */
+/** The limit on changes that wait to be applied. A browser slows the timers of a hidden window. */
 const PENDING_MAX = 4000;
 const NOT_STEPPING: StepModeView = { stepping: false, letters: [] };
 
@@ -133,6 +137,7 @@ export class LabStore {
 
   readonly #link: BackendConnection;
   readonly #commands: CommandChannel;
+  readonly #activity: Activity;
   readonly #listeners = new Map<EventChange["type"], Set<(change: never) => void>>();
   readonly #snapshotListeners: (() => void)[] = [];
   #snapshots = $state(0);
@@ -145,6 +150,9 @@ export class LabStore {
   #logReaders = 0;
   #appliedAt = -Infinity;
   #unseen: ReturnType<typeof setTimeout> | undefined;
+  #nextSecond: ReturnType<typeof setTimeout> | undefined;
+  /** The backend may have been told that this window is hidden. */
+  #hasHidden = false;
   /** Incoming frames belong to a different lab than the one that this window requested. */
   #away = false;
   /** The page is about to reload with another lab. */
@@ -153,8 +161,9 @@ export class LabStore {
   #settled = false;
   readonly #waiting: (() => void)[] = [];
 
-  constructor(link: BackendConnection) {
+  constructor(link: BackendConnection, activity: Activity) {
     this.#link = link;
+    this.#activity = activity;
     this.#commands = new CommandChannel(link);
     link.onConnection((connected, reason) => {
       this.online = connected;
@@ -166,9 +175,19 @@ export class LabStore {
       if (!this.away) for (const back of this.#waiting.splice(0)) back();
     });
     link.onFrame((frame) => this.#receive(frame));
-    setInterval(() => {
-      if (this.online && Date.now() - this.updatedAt >= SILENT_MS) this.updatedAt = Date.now();
-    }, SILENT_MS);
+  }
+
+  startEffects(): void {
+    $effect(() => everySecond(() => this.online && this.#advanceStrip(CALM_STRIP_STEP_MS)));
+    // A window that is hidden now does not get the frame that it asked for. A window that is shown must be current.
+    $effect(() => on(document, "visibilitychange", () => this.#apply()));
+    // A new connection counts as shown.
+    $effect(() => {
+      const hidden = this.#activity.isUnseen;
+      this.#hasHidden ||= hidden;
+      void this.#snapshots;
+      if (this.online && this.#hasHidden) this.#commands.call("window.hide", { hidden }).catch(() => undefined);
+    });
   }
 
   call<K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> {
@@ -188,6 +207,7 @@ export class LabStore {
 
   /** Emits recorded Raft messages and API traffic to the listeners during playback. */
   replay(change: Extract<EventChange, { type: "messages" | "traffic" }>): void {
+    this.#activity.wake();
     for (const listener of this.#listeners.get(change.type) ?? []) (listener as (event: EventChange) => void)(change);
   }
 
@@ -208,7 +228,8 @@ export class LabStore {
   }
 
   /**
-   * An effect that loads or subscribes while the backend is reachable. It starts again after each snapshot.
+   * An effect that loads or subscribes while the backend is reachable. It starts again after each snapshot, and pauses
+   * while the window is unseen.
    * @param start is not tracked, and may return a function that stops it
    * @param inputs reads the state whose changes also start it again
    */
@@ -223,7 +244,7 @@ export class LabStore {
 
   #while(condition: () => boolean, start: () => void | (() => void), inputs?: () => unknown): void {
     $effect(() => {
-      if (!condition()) return;
+      if (!condition() || this.#activity.isUnseen) return;
       void [this.#snapshots, inputs?.()];
       return untrack(start);
     });
@@ -321,8 +342,11 @@ export class LabStore {
       }
       this.#seq = frame.seq;
       this.#frameAt = Date.now();
+      const isNews = !frame.changes.every(isRoutine);
+      if (isNews || isInSlowMotion(this.present)) this.#activity.wake();
       for (const change of frame.changes) this.#take(change);
       if (this.#pending.length > PENDING_MAX) this.#apply();
+      else if (document.hidden || this.#activity.isCalm) this.#applyAtNextSecond();
       else if (
         frame.changes.some((change) => !isEvent(change) && (change.type !== "log" || this.#logsAreDue(frame.changes)))
       )
@@ -350,27 +374,34 @@ export class LabStore {
   #askFrame(): void {
     if (this.#frameAsked) return;
     this.#frameAsked = true;
-    const apply = (): void => {
+    requestAnimationFrame(() => {
       this.#frameAsked = false;
       this.#apply();
-    };
-    if (document.hidden) setTimeout(apply, 250);
-    else requestAnimationFrame(apply);
+    });
+  }
+
+  #applyAtNextSecond(): void {
+    if (this.#pending.length > 0) this.#nextSecond ??= setTimeout(() => this.#apply(), untilNextSecond());
   }
 
   #apply(): void {
     clearTimeout(this.#unseen);
-    this.#unseen = undefined;
+    clearTimeout(this.#nextSecond);
+    this.#unseen = this.#nextSecond = undefined;
     this.#appliedAt = performance.now();
     const pending = this.#pending;
     this.#pending = [];
     if (this.present !== null && pending.length > 0) this.#show(pending.reduce(reduce, this.present));
   }
 
+  #advanceStrip(stepMs: number): void {
+    if (Date.now() - this.updatedAt >= stepMs) this.updatedAt = Date.now();
+  }
+
   #show(state: LabState): void {
     const now = Date.now();
     this.present = state;
-    if (now - this.updatedAt >= STRIP_STEP_MS) this.updatedAt = now;
+    this.#advanceStrip(this.#activity.isCalm ? CALM_STRIP_STEP_MS : STRIP_STEP_MS);
     const { leader, term } = clusterStatusOf(state);
     this.terms = withObservation(
       this.terms.length === 0 ? spansOfTimeline(state) : this.terms,

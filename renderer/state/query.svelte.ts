@@ -43,10 +43,13 @@ export class Query<T> {
     this.busy = false;
   }
 
-  /** Refreshes repeatedly, until the returned function is called. */
+  /** Refreshes repeatedly while the window is visible, until the returned function is called. */
   poll(request: Request<T>, { everyMs, afterMs = 0, times = Infinity }: Schedule): () => void {
     let left = times;
+    const stopped = new AbortController();
     const next = async (): Promise<void> => {
+      if (document.hidden)
+        return document.addEventListener("visibilitychange", () => void next(), { once: true, signal: stopped.signal });
       left -= 1;
       await this.refresh(request);
       if (left > 0) timer = setTimeout(() => void next(), everyMs);
@@ -54,6 +57,7 @@ export class Query<T> {
     let timer = setTimeout(() => void next(), afterMs);
     return () => {
       left = 0;
+      stopped.abort();
       clearTimeout(timer);
       this.abort();
     };

@@ -1,5 +1,7 @@
+// @vitest-environment happy-dom
 /** Which replies a query keeps. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { setHidden } from "../testing/visibility.ts";
 import { Query } from "./query.svelte.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -34,4 +36,20 @@ test("a poll ends after the given number of requests", async () => {
   new Query<string>().poll(request, { everyMs: 100, times: 3 });
   await vi.advanceTimersByTimeAsync(5000);
   expect(request).toHaveBeenCalledTimes(3);
+});
+
+test("a hidden window does not poll, and asks again as soon as it is shown", async () => {
+  const request = vi.fn<() => Promise<string>>(async () => "reply");
+  const stop = new Query<string>().poll(request, { everyMs: 100 });
+  await vi.advanceTimersByTimeAsync(50);
+  setHidden(true);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(request).toHaveBeenCalledTimes(1);
+  setHidden(false);
+  expect(request).toHaveBeenCalledTimes(2);
+  setHidden(true);
+  await vi.advanceTimersByTimeAsync(1000);
+  stop();
+  setHidden(false);
+  expect(request).toHaveBeenCalledTimes(2);
 });

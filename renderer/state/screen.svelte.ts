@@ -10,6 +10,7 @@ import type { LogEntryView, MessageMark } from "../../core/contract/raft/state.t
 import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 import { ignoreRepeatedInput } from "./repeated-input.ts";
+import { everySecond } from "./seconds.ts";
 
 export type Selection =
   | { readonly kind: "member"; readonly host: string }
@@ -126,10 +127,7 @@ export class Screen {
   #lastMenu: OpenMenu | undefined;
 
   /** Ticks only while a component reads `now`, because each tick causes a render. */
-  readonly #seconds = createSubscriber((update) => {
-    const timer = setInterval(update, 1000);
-    return () => clearInterval(timer);
-  });
+  readonly #seconds = createSubscriber(everySecond);
 
   startEffects(): void {
     $effect(() => void document.documentElement.toggleAttribute("data-presenting", this.presenting));

@@ -23,7 +23,7 @@
   // Poll for sizes, and for labs that other windows and processes have open.
   $effect(() => {
     if (!lab.online) return;
-    untrack(() => void labs.load());
+    untrack(() => document.hidden || void labs.load());
     const timer = setInterval(() => void labs.load(), REFRESH_MS);
     return () => clearInterval(timer);
   });

@@ -3,6 +3,7 @@
   except that a member that is dragged away is partitioned, and stays there until it is reconnected.
 -->
 <script lang="ts">
+  import { untrack } from "svelte";
   import { act } from "../../actions/act.ts";
   import { isLive, roleOf } from "../../derive/member-display.ts";
   import { sidesOf } from "../../derive/partition.ts";
@@ -21,7 +22,7 @@
   import { layOutRing } from "./ring-layout.ts";
 
   const app = useApp();
-  const { lab, preferences, screen } = app;
+  const { activity, lab, preferences, screen } = app;
 
   /** With more members than this, message labels would overlap them. */
   const WORDED_MAX = 6;
@@ -78,9 +79,13 @@
       place: (host) => places.get(host) ?? places.get(lab.hostOf(host)),
       termOf: (host) => (lab.member(host) ?? lab.member(lab.hostOf(host)))?.raft?.term ?? 0,
       still: () => preferences.still,
+      calm: () => activity.isCalm,
       worded: () => names.length <= WORDED_MAX,
       onundrawn: note,
       onchoose: (mark) => (screen.selection = { kind: "message", mark }),
+    });
+    $effect(() => {
+      if (!activity.isCalm) untrack(() => flights.release());
     });
     const stop = lab.on("messages", (change) => {
       flights.launch(change.marks);

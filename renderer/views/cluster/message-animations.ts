@@ -2,9 +2,13 @@
  * Animates Raft messages with the Web Animations API, so that no script runs while they move. Their number is bounded,
  * and the excess is counted. A mark pauses under the pointer, and a click selects its message. With reduced motion, it
  * is shown at both ends for the duration of the flight.
+ *
+ * An animation makes the browser draw 60 frames a second. A calm window therefore shows one message per direction every
+ * few seconds, and moves it in a few hops.
  */
 import type { MessageMark } from "../../../core/contract/raft/state.ts";
 import { termClass } from "../../derive/member-display.ts";
+import { untilNextSecond } from "../../state/seconds.ts";
 import { text } from "../../text/index.ts";
 import { along, labelOffset, rims } from "./geometry.ts";
 import type { Point } from "./geometry.ts";
@@ -20,6 +24,10 @@ const LOST_MS = 320;
  * when an animation is about to finish.
  */
 const BEYOND_MS = 200;
+const HOPS = 4;
+const HOP_MS = 130;
+/** The least pause between two pulses of a calm window. A pulse also waits for the next full second. */
+const PULSE_PAUSE_MS = 2500;
 const DRAWN_MAX = 72;
 const LABELS_MAX = 5;
 const ASIDE = 6;
@@ -54,6 +62,7 @@ export interface MessageAnimationOptions {
   /** A host's current term, for messages that carry none. */
   readonly termOf: (host: string) => number;
   readonly still: () => boolean;
+  readonly calm: () => boolean;
   /** Whether there is space for labels. */
   readonly worded: () => boolean;
   readonly onundrawn: (count: number) => void;
@@ -106,6 +115,9 @@ export class MessageAnimations {
   readonly #flights = new Map<HTMLElement, Flight>();
   /** The directions that already have a label. A second one would overlap it. */
   readonly #worded = new Set<string>();
+  /** The messages for the next pulse, by direction. */
+  readonly #gathered = new Map<string, MessageMark>();
+  #pulseTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(layer: HTMLElement, options: MessageAnimationOptions) {
     this.#layer = layer;
@@ -128,6 +140,31 @@ export class MessageAnimations {
   }
 
   launch(marks: readonly MessageMark[]): void {
+    if (document.hidden) return;
+    if (!this.#options.calm()) return this.#draw(marks);
+    for (const mark of marks)
+      if (!isBeat(mark) || !this.#gathered.has(directionOf(mark))) this.#gathered.set(directionOf(mark), mark);
+    this.#awaitPulse();
+  }
+
+  /** Draws the messages that wait for a pulse. Call it when the calm ends, because they may be the reason. */
+  release(): void {
+    this.#draw([...this.#gathered.values()]);
+    this.#gathered.clear();
+  }
+
+  #awaitPulse(): void {
+    if (this.#gathered.size === 0) return;
+    this.#pulseTimer ??= setTimeout(() => {
+      this.release();
+      this.#pulseTimer = setTimeout(() => {
+        this.#pulseTimer = undefined;
+        this.#awaitPulse();
+      }, PULSE_PAUSE_MS);
+    }, untilNextSecond());
+  }
+
+  #draw(marks: readonly MessageMark[]): void {
     let undrawn = 0;
     const ways = new Map<string, MessageMark[]>();
     for (const mark of marks) {
@@ -143,7 +180,7 @@ export class MessageAnimations {
       const apart = Math.min(APART_MS, AHEAD_MS / together.length);
       const worded = together.findLast((mark) => text.message(mark) !== "");
       together.forEach((mark, at) => {
-        if (this.#flights.size >= DRAWN_MAX || document.hidden) undrawn += 1;
+        if (this.#flights.size >= DRAWN_MAX) undrawn += 1;
         else this.#start(mark, way, (together.length - 1 - at) * apart, mark === worded);
       });
     }
@@ -151,6 +188,7 @@ export class MessageAnimations {
   }
 
   clear(): void {
+    clearTimeout(this.#pulseTimer);
     this.#worded.clear();
     for (const flight of this.#flights.values()) clearTimeout(flight.timer);
     this.#flights.clear();
@@ -181,7 +219,8 @@ export class MessageAnimations {
     if (!this.#options.still()) {
       element.style.transform = at(end);
       if (lost) flight.next = () => this.#lose(flight, LOST_MS);
-      this.#fly(flight, at(from), at(end), (isBeat(mark) ? BEAT_MS : FLIGHT_MS) * (lost ? LOST_SHARE : 1), ahead);
+      if (this.#options.calm()) this.#hop(flight, [from, end], 0, flight.next);
+      else this.#fly(flight, at(from), at(end), (isBeat(mark) ? BEAT_MS : FLIGHT_MS) * (lost ? LOST_SHARE : 1), ahead);
     } else if (lost) {
       element.style.transform = at(end);
       this.#lose(flight, FLIGHT_MS);
@@ -211,6 +250,12 @@ export class MessageAnimations {
     // An explicit start time makes all animations of a batch start in the same frame.
     flight.motion.startTime = Number(document.timeline.currentTime) - ahead;
     this.#wait(flight, duration - ahead);
+  }
+
+  #hop(flight: Flight, way: readonly [Point, Point], hop: number, arrive: () => void): void {
+    flight.element.style.transform = at(along(...way, (hop + 0.5) / HOPS));
+    flight.next = hop + 1 < HOPS ? () => this.#hop(flight, way, hop + 1, arrive) : arrive;
+    this.#wait(flight, HOP_MS);
   }
 
   #wait(flight: Flight, ms: number): void {

@@ -53,7 +53,6 @@ export class SurvivalStore {
   }
 
   async #read(signal: AbortSignal): Promise<Effects | null> {
-    if (document.hidden) return this.observed;
     const probe = this.displayed?.table.rows.some((row) => this.isObserved(row)) === true;
     const { table, observed } = await this.#lab.call("survival.read", { probe });
     signal.throwIfAborted();

@@ -40,7 +40,7 @@
   });
   $effect(() => {
     if (!isRunning || !lab.online) return;
-    const timer = setInterval(() => rehearsal.query.busy || void rehearsal.load(), POLL_MS);
+    const timer = setInterval(() => document.hidden || rehearsal.query.busy || void rehearsal.load(), POLL_MS);
     return () => clearInterval(timer);
   });
 
