@@ -52,6 +52,8 @@ export class PageStore {
     this.cachedBytes += page.data.length;
     if (this.cachedBytes > this.cacheBytes) this.evict(page);
     else this.ring.push(page);
+    // A database that fits in the cache never evicts, so the ring would keep every page that a commit has replaced.
+    if (this.ring.length > 2 * this.cached.size) this.compact();
   }
 
   drop(id: number): void {
@@ -115,7 +117,6 @@ export class PageStore {
     while (this.cachedBytes > this.cacheBytes && this.cached.size > 1) {
       if (this.hand >= ring.length) {
         this.compact();
-        this.hand = 0;
         if (ring.length === 0) break;
         place = -1;
       }
@@ -140,5 +141,6 @@ export class PageStore {
     let kept = 0;
     for (const page of this.ring) if (page !== undefined && this.cached.get(page.id) === page) this.ring[kept++] = page;
     this.ring.length = kept;
+    this.hand = 0;
   }
 }
