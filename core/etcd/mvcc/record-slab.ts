@@ -1,6 +1,7 @@
 /**
- * A slab allocator for records. Records are long-lived (in the backend's batch and the value cache), so they must not
- * pin pooled buffers or whole network chunks. A separate buffer for each would cost more than the size of most records.
+ * A slab allocator for records. Records are long-lived (in the Raft log, the backend's batch and the value cache), so
+ * they must not pin pooled buffers or whole network chunks. A separate buffer for each would cost more than the size of
+ * most records.
  */
 
 const SLAB_BYTES = 64 * 1024;

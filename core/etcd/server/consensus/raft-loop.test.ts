@@ -190,11 +190,16 @@ describe("raft loop", () => {
     for (const id of ids) members.set(id, new Member(id, members));
     for (const member of members.values()) await member.open(join(directory, String(member.id)), ids, failing);
   };
-  const propose = (member: Member, text: string, caller?: AbortController): void => {
+  const propose = (member: Member, data: string | Buffer, caller?: AbortController): void => {
     const dropped = (error: Error): void => {
       throw error;
     };
-    const entry = { term: 0, index: 0, type: EntryType.EntryNormal, data: Buffer.from(text) };
+    const entry = {
+      term: 0,
+      index: 0,
+      type: EntryType.EntryNormal,
+      data: typeof data === "string" ? Buffer.from(data) : data,
+    };
     member.loop.propose({ entry, caller, dropped });
   };
 
@@ -206,6 +211,18 @@ describe("raft loop", () => {
     expect(second!.applied).toEqual(first!.applied);
     expect(third!.applied).toEqual(first!.applied);
     expect(new Set(first!.applied).size).toBe(300);
+  });
+
+  it("the log does not keep the buffers in which its entries arrived", async () => {
+    await start([1n]);
+    const member = members.get(1n)!;
+    for (let at = 0; at < 20; at++) {
+      const data = Buffer.alloc(65_536, "v").subarray(0, 10);
+      propose(member, data);
+    }
+    await until(() => member.applied.length === 20);
+    expect(new Set(member.applied)).toEqual(new Set(["vvvvvvvvvv"]));
+    expect(new Set(member.loop.latestEntries(20).map(({ data }) => data!.buffer)).size).toBe(1);
   });
 
   it("a proposal that is abandoned before there is a leader is never proposed", async () => {

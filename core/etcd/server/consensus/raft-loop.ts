@@ -33,6 +33,7 @@ import {
   MessageType,
   type Snapshot,
 } from "../../../base/proto/gen/raftpb.ts";
+import { RecordSlab } from "../../mvcc/record-slab.ts";
 import {
   APPEND_THREAD,
   APPLY_THREAD,
@@ -136,6 +137,7 @@ export class RaftLoop {
   private stepping = false;
   private scheduled = false;
   private stopped = false;
+  private readonly payloads = new RecordSlab();
   private readonly ticker: Ticker;
   private waiting: Proposal[] = [];
   private appends: Message[] = [];
@@ -496,6 +498,8 @@ export class RaftLoop {
     const { storage } = this.parts;
     const state = hardStateOf(message);
     if (state !== undefined) storage.setHardState(state);
+    // The log keeps thousands of entries. In a quiet cluster, each would otherwise pin a pooled buffer or a network chunk.
+    for (const entry of message.entries) entry.data &&= this.payloads.copy(entry.data);
     storage.append(message.entries);
     this.deliver(message.responses);
   }
