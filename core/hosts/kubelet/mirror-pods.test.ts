@@ -71,3 +71,27 @@ it("renews its Lease every ten seconds, even if a pod changes in between", async
   mirrors.stop();
   expect(renewals).toBe(2);
 });
+
+it("reports the Node's status when it differs from the stored status, and otherwise every five minutes", async () => {
+  const node = { metadata: { uid: "node" }, items: [], status: { conditions: [{ type: "Ready", status: "Unknown" }] } };
+  const silent = node.status;
+  let reports = 0;
+  const call = (_: string, path: string, options?: { body: object }): Promise<object> => {
+    if (path.endsWith("/status")) reports++;
+    return Promise.resolve(Object.assign(node, path.endsWith("/status") && options!.body));
+  };
+  const clock = new ManualClock();
+  const client = { call, find: call, watch: () => () => {} };
+  const options = { node: "m1", problem: () => "", client, clock, workers: () => [], log: { info() {} } };
+  const mirrors = new MirrorPods({ ...options, onRegistered() {} } as unknown as MirrorOptions);
+  const reportsAfter = async (seconds: number): Promise<number> => {
+    for (let second = 0; second < seconds; second++) await clock.advance(1000);
+    return reports;
+  };
+  expect(await reportsAfter(290)).toBe(1);
+  expect(await reportsAfter(30)).toBe(2);
+  node.status = silent;
+  expect(await reportsAfter(11)).toBe(3);
+  expect(node.status.conditions).toContainEqual(expect.objectContaining({ type: "Ready", status: "True" }));
+  mirrors.stop();
+});

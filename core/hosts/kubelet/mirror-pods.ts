@@ -6,6 +6,8 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeClient, MERGE_PATCH } from "../../kubernetes/client/kube-client.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";
+import { conditionOf } from "../../kubernetes/server/objects/conditions.ts";
+import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Klog } from "./klog.ts";
 import { type NodeFacts, nodeStatus } from "./node-status.ts";
 import { type PodStatuses, timeText } from "./pod-status.ts";
@@ -28,6 +30,8 @@ interface Found {
 }
 
 const BEAT_MS = 10_000;
+/** A status without a change is reported this often: the default of nodeStatusReportFrequency. */
+const REPORT_MS = 5 * 60_000;
 /** The delay after a change, so that changes close together are reported together. */
 const SOON_MS = 150;
 /** The initial retry interval while the API server is starting. */
@@ -54,6 +58,7 @@ export class MirrorPods {
   private busy = false;
   private over = false;
   private beatenAt = -Infinity;
+  private reportedAt = -Infinity;
   private nodeUid = "";
   private complainedAt = -Infinity;
   /** as last reported */
@@ -273,7 +278,7 @@ export class MirrorPods {
     return found;
   }
 
-  /** Updates the Node, its status and its lease. A deleted Node is not recreated until the kubelet restarts. */
+  /** Renews the Node's Lease, and reports its status. A deleted Node is not recreated until the kubelet restarts. */
   private async beat(client: KubeClient): Promise<void> {
     const { node, clock } = this.options;
     const path = `/api/v1/nodes/${node}`;
@@ -293,10 +298,13 @@ export class MirrorPods {
     };
     if ((await client.find("PATCH", `${LEASES}/${node}`, { body: { spec }, type: MERGE_PATCH })) === undefined)
       await client.call("POST", LEASES, { body: lease });
-    await client.call("PATCH", `${path}/status`, {
-      body: { status: nodeStatus(found["status"] as Json | undefined, this.options, timeText(now)) },
-      type: MERGE_PATCH,
-    });
+    const stored = found["status"] as Json | undefined;
+    const statusAt = (time: string): Json => nodeStatus(stored, this.options, time);
+    const isCurrent = sameStatus(stored, statusAt(textAt(conditionOf(found, "Ready"), "lastHeartbeatTime")));
+    if (!isCurrent || clock.monotonic() - this.reportedAt >= REPORT_MS) {
+      await client.call("PATCH", `${path}/status`, { body: { status: statusAt(timeText(now)) }, type: MERGE_PATCH });
+      this.reportedAt = clock.monotonic();
+    }
     this.problem = problem;
   }
 
