@@ -181,7 +181,8 @@ export class SimulatedHost implements ShellHost {
    */
   get outsideUrl(): string {
     const { host, port } = this.addressBook.resolve({ host: this.address, port: this.options.own.clientPort });
-    return `http${this.clientAccess.tls === undefined ? "" : "s"}://${host}:${port}`;
+    // Every report of the member leads here, and `clientAccess.tls` would look at the certificate files.
+    return `${this.clientAccess.url.startsWith("https:") ? "https" : "http"}://${host}:${port}`;
   }
 
   /** Where the member's next start will serve programs outside the lab; undefined if the host has no such member. */

@@ -59,6 +59,8 @@ export interface ElectedOptions {
 export const idleNotice = (name: string): string =>
   `lab: ${name} does nothing here, because this lab holds a copy of a backup, whose objects must not change`;
 
+/** Longer than the period of the probes, so that a probe needs no new handshake. */
+const IDLE_CONNECTION_MS = 90_000;
 /** Limits the wait for releasing the lease, so that an unresponsive API server does not block shutdown. */
 const RELEASE_TIMEOUT_MS = 1000;
 const FAILURE: ServiceExit = { code: 1, signal: null, failure: "" };
@@ -254,7 +256,7 @@ export class ElectedComponent implements RunningService {
   private listen(host: string, port: number): void {
     const failed = (error: unknown): void => this.fail(listenFailure(`${host}:${port}`, error));
     const { certificate: cert, key } = selfSigned(["localhost", "127.0.0.1"], 1, new Date(this.options.clock.now()));
-    this.server = createServer({ cert, key }, ({ url = "" }, response) => {
+    this.server = createServer({ cert, key, keepAliveTimeout: IDLE_CONNECTION_MS }, ({ url = "" }, response) => {
       const [status, text] = !/^\/(healthz|livez|readyz)/.test(url)
         ? [403, `forbidden: User "system:anonymous" cannot get path "${url}"`]
         : url.startsWith("/readyz") && !this.isSynced
