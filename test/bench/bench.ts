@@ -10,9 +10,10 @@ import { coldPuts } from "./cold.ts";
 import { drillStarts } from "./drill.ts";
 import { Figures, printMarkdown, printTable } from "./figures.ts";
 import { growth } from "./growth.ts";
+import { idleFigures } from "./idle.ts";
+import { longRuns } from "./long-runs.ts";
 import { failovers, type Plan, singleMember, snapshots, starts, threeMembers } from "./measures.ts";
 import { builtProgram, hasReal, referenceEtcd } from "./pair.ts";
-import { pictureFigures } from "./picture.ts";
 import { shellFigures } from "./shell.ts";
 import { hasChromium, windowFigures } from "./window.ts";
 
@@ -30,6 +31,7 @@ const { values } = parseArgs({
     only: { type: "string" },
     markdown: { type: "boolean", default: false },
     pods: { type: "string" },
+    minutes: { type: "string", default: "120" },
     megabytes: { type: "string", default: "100,1000" },
   },
 });
@@ -79,11 +81,12 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   window: async () => {
     for (let round = 0; hasChromium && round < startRounds; round++) await windowFigures(figures);
   },
-  picture: async () => {
-    if (hasChromium) await pictureFigures(figures, plan.rounds);
+  idle: async () => {
+    if (hasChromium) await idleFigures(figures, plan.rounds);
   },
+  "long-runs": () => longRuns(figures, Number(values.minutes)),
 };
-for (const name of values.only?.split(",") ?? Object.keys(measures)) {
+for (const name of values.only?.split(",") ?? Object.keys(measures).filter((part) => part !== "long-runs")) {
   const measure = measures[name];
   if (measure === undefined) throw new Error(`--only takes some of ${Object.keys(measures).join(", ")}`);
   await measure();

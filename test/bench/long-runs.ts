@@ -1,0 +1,97 @@
+/** An idle lab and a busy lab side by side, with their windows open: does any process or directory keep growing? */
+import { execFileSync } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Page } from "playwright-core";
+import { withLabInBrowser } from "../window/lab-in-browser.ts";
+import { type Figures, mean } from "./figures.ts";
+import { ourProcesses, programOf, residentMegabytes } from "./process-figures.ts";
+
+const SAMPLE_MS = 15_000;
+/** Memory is averaged over this share of the run, because it rises and falls between garbage collections. */
+const AVERAGED = 1 / 12;
+const TEMPLATE = ["--template", "kubeadm-workers"];
+const VIEWS = ["cluster", "log", "keys", "kubernetes", "members", "watchers", "timeline"];
+
+/** Pods and ConfigMaps come and go, and a scheduler restarts. The last command shows that each round has succeeded. */
+const WORK = [
+  "kubectl create deployment web --image=nginx; round=0; while true; do round=$((round + 1))",
+  "kubectl scale deployment web --replicas=$((round % 2 * 6)) || break",
+  "for n in {1..10}; do kubectl create configmap c$round-$n --from-literal=a=$RANDOM || break 2; sleep 0.5; done",
+  "kubectl get pods -A -o wide || break",
+  "kubectl delete configmap c$round-{1..10} || break",
+  "if ((round % 20 == 0)); then crictl stop $(crictl ps -q --name kube-scheduler) || break; fi",
+  "echo finished round $round; sleep 5; done",
+].join("; ");
+
+interface Run {
+  readonly name: string;
+  readonly directory: string;
+  /** resident megabytes, by process ID */
+  readonly samples: ReadonlyMap<number, number[]>;
+  readonly diskSamples: number[];
+}
+
+function runOf(name: string, directory: string, others?: Run): Run {
+  const pids = ourProcesses().filter((pid) => others?.samples.has(pid) !== true);
+  return { name, directory, samples: new Map(pids.map((pid) => [pid, []])), diskSamples: [] };
+}
+
+function sample({ name, directory, samples, diskSamples }: Run): void {
+  for (const [pid, values] of samples) values.push(residentMegabytes(pid));
+  // du fails if a file disappears meanwhile, but still prints the total.
+  const blocks = execFileSync("sh", ["-c", 'du -sk "$0" 2>/dev/null || true', directory], { encoding: "utf8" });
+  diskSamples.push((Number.parseInt(blocks) * 1024) / 1e6);
+  const shown = [...samples].map(([pid, values]) => `${programOf(pid)} ${values.at(-1)!.toFixed(0)}`);
+  console.error(`${name}, MB: ${shown.join(", ")}, directory ${diskSamples.at(-1)!.toFixed(0)}`);
+}
+
+function report(figures: Figures, { name, samples, diskSamples }: Run): void {
+  const count = Math.ceil(diskSamples.length * AVERAGED);
+  const halfway = (values: number[]): number => mean(values.slice(0, values.length / 2).slice(-count));
+  const atEnd = (values: number[]): number => mean(values.slice(-count));
+  const largest = (values: readonly number[]): number => Math.max(...values);
+  for (const [pid, values] of samples) {
+    if (values.at(-1) === 0) throw new Error(`process ${pid} of the ${name} has exited during the run`);
+    const title = `${name}: ${programOf(pid)}`;
+    const growth = (atEnd(values) / halfway(values) - 1) * 100;
+    figures.note(false, `${title}, resident memory at the end`, "MB", "lower", atEnd(values), largest);
+    figures.note(false, `${title}, growth in the second half`, "%", "lower", growth, largest);
+  }
+  figures.note(false, `${name}: directory, halfway`, "MB", "lower", halfway(diskSamples));
+  figures.note(false, `${name}: directory, at the end`, "MB", "lower", atEnd(diskSamples));
+}
+
+/** Fails unless the terminal shows a later round. */
+async function nextRound(page: Page, after: number): Promise<number> {
+  for (let tries = 0; tries < 600; tries++, await sleep(500)) {
+    const rounds = (await page.getByTestId("terminal").innerText()).matchAll(/finished round (\d+)/g);
+    const round = Math.max(...rounds.map((match) => Number(match[1])));
+    if (round > after) return round;
+  }
+  throw new Error(`the busy lab has stopped working:\n${await page.getByTestId("terminal").innerText()}`);
+}
+
+export async function longRuns(figures: Figures, minutes: number): Promise<void> {
+  await withLabInBrowser("idle", TEMPLATE, async (idlePage, idleDirectory) => {
+    await idlePage.getByTestId("lease-m3").waitFor();
+    const idle = runOf("idle lab", idleDirectory);
+    await withLabInBrowser("busy", TEMPLATE, async (page, directory) => {
+      await page.getByTestId("lease-m3").waitFor();
+      const busy = runOf("busy lab", directory, idle);
+      await page.getByTestId("terminal-input-m1").focus();
+      await page.keyboard.insertText(WORK);
+      await page.keyboard.press("Enter");
+      let round = await nextRound(page, 0);
+      const begun = performance.now();
+      for (let count = 1; count * SAMPLE_MS <= minutes * 60_000; count++) {
+        await sleep(Math.max(0, begun + count * SAMPLE_MS - performance.now()));
+        [idle, busy].forEach(sample);
+        if (count % 4 !== 0) continue;
+        await page.getByTestId(`view-${VIEWS[(count / 4) % VIEWS.length]!}`).click();
+        round = await nextRound(page, round);
+      }
+      figures.note(false, "busy lab: rounds of work", "", "higher", round);
+      for (const run of [idle, busy]) report(figures, run);
+    });
+  });
+}
