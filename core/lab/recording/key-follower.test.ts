@@ -21,6 +21,7 @@ class Store {
   pairs = new Map<string, KeyValue>();
   events: Event[] = [];
   reads = 0;
+  onRead: (() => void) | undefined;
   private report: (() => void)[] = [];
   private life = 0;
 
@@ -54,6 +55,7 @@ class Store {
     const header = () => ResponseHeader.create({ clusterId: this.clusterId, revision: this.revision });
     const range = async (request: Partial<RangeRequest>): Promise<RangeResponse> => {
       if (request.countOnly !== true) this.reads += 1;
+      this.onRead?.();
       const start = request.key!.toString();
       const kvs = [...this.pairs.values()]
         .filter((kv) => kv.key.toString() >= start)
@@ -152,6 +154,19 @@ describe("following all keys", () => {
     await expect.poll(() => held()).toEqual(["a", "b"]);
     expect(held(between)).toEqual(["?"]);
     expect(store.reads).toBe(reads);
+  });
+
+  test("stops reading a large store when the window closes, and has all keys after the next opening", async () => {
+    const store = new Store();
+    for (let at = 0; at < 1000; at++) store.put(`k${String(at).padStart(3, "0")}`, "v");
+    store.onRead = () => store.reads === 2 && follower!.end();
+    const { held } = follow(store);
+    await expect.poll(() => follower!.follows).toBe(false);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    expect(store.reads).toBe(2);
+    store.onRead = undefined;
+    follower!.begin();
+    await expect.poll(() => held().length, { timeout: 30_000 }).toBe(1000);
   });
 
   test("waits out a write burst, reports that any key may have changed, and then misses nothing", async () => {

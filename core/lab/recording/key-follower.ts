@@ -89,7 +89,7 @@ export class KeyFollower {
     if (this.stop === undefined) return;
     this.stop.abort();
     this.stop = undefined;
-    this.options.book.pause(this.options.clock.now());
+    this.interrupt();
   }
 
   /** Starts over after a change of user, who may see different keys. */
@@ -98,6 +98,14 @@ export class KeyFollower {
     this.end();
     this.next = 0;
     this.begin();
+  }
+
+  /** A read of the whole store that is still running is abandoned, and begins again with the next watch. */
+  private interrupt(): void {
+    this.options.book.pause(this.options.clock.now());
+    if (this.whole) return;
+    this.readings++;
+    this.next = 0;
   }
 
   private async follow(signal: AbortSignal): Promise<void> {
@@ -110,6 +118,7 @@ export class KeyFollower {
         const from = this.next;
         let rush = false;
         for await (const response of this.watch(signal)) {
+          if (signal.aborted) return;
           if (response.canceled) {
             // compacted: the missed changes are unknown, so any key may have changed
             this.next = 0;
@@ -124,9 +133,9 @@ export class KeyFollower {
             if (from === 0) this.next = revision + 1;
             if (from === 0 || !reported) this.options.onKeys(revision, []);
             reported = true;
-            if (from === 0) void this.readAll(revision, signal);
+            if (from === 0) void this.readAll(revision);
           }
-          this.take(revision, response.events, signal);
+          this.take(revision, response.events);
           if (response.events.length > 0) this.next = Math.max(this.next, response.events.at(-1)!.kv!.modRevision + 1);
           if (this.whole && this.next > revision) this.options.book.follow(this.options.clock.now());
           rush = this.paceTo(revision) > RUSH;
@@ -156,13 +165,12 @@ export class KeyFollower {
    * store is read again if too much was missed.
    */
   private async sitOut(signal: AbortSignal): Promise<void> {
-    const { book, clock, onKeys } = this.options;
-    book.pause(clock.now());
+    this.interrupt();
     let pace = RUSH;
     while (pace > CALM && !signal.aborted) {
       await this.pause(AGAIN_MS);
       pace = this.paceTo((await this.head())?.revision ?? 0);
-      onKeys(this.passed.revision, []);
+      this.options.onKeys(this.passed.revision, []);
     }
   }
 
@@ -180,8 +188,8 @@ export class KeyFollower {
     }
   }
 
-  private take(revision: number, events: readonly Event[], signal: AbortSignal): void {
-    if (events.length === 0 || signal.aborted) return;
+  private take(revision: number, events: readonly Event[]): void {
+    if (events.length === 0) return;
     const now = this.options.clock.now();
     for (const event of events)
       if (event.kv !== undefined) this.options.book.write(event.kv.key.toString("latin1"), stepOf(event, now));
@@ -214,15 +222,16 @@ export class KeyFollower {
   }
 
   /** Reads the whole store at the revision where the watch started, or at the current revision on a retry. */
-  private async readAll(revision: number, signal: AbortSignal): Promise<void> {
+  private async readAll(revision: number): Promise<void> {
     const { book, clock } = this.options;
     const mine = ++this.readings;
+    const isAbandoned = (): boolean => mine !== this.readings;
     this.whole = false;
     for (let wait = AGAIN_MS; ; wait = Math.min(AGAIN_MS_MAX, wait * 2)) {
       const at = clock.now();
       try {
-        const rows = await this.rowsAt(wait === AGAIN_MS ? revision : 0, at);
-        if (signal.aborted || mine !== this.readings) return;
+        const rows = await this.rowsAt(wait === AGAIN_MS ? revision : 0, at, isAbandoned);
+        if (isAbandoned()) return;
         book.settle(rows, at);
         book.follow(at);
         this.whole = true;
@@ -230,12 +239,12 @@ export class KeyFollower {
       } catch {
         // unavailable, compacted or permission denied: until a read succeeds, keys are reported as not recorded
         await this.pause(wait);
-        if (signal.aborted || mine !== this.readings) return;
+        if (isAbandoned()) return;
       }
     }
   }
 
-  private async rowsAt(revision: number, at: number): Promise<Map<string, KeyVersion>> {
+  private async rowsAt(revision: number, at: number, isAbandoned: () => boolean): Promise<Map<string, KeyVersion>> {
     const rows = new Map<string, KeyVersion>();
     for await (const { answer, keysOnly } of rangePages(this.options.client(), {
       start: ZERO,
@@ -250,6 +259,7 @@ export class KeyFollower {
           ...(keysOnly ? { valueBytes: -1, value: null } : { valueBytes: kv.value.length }),
         });
       await this.pause(BREATH_MS);
+      if (isAbandoned()) break;
     }
     return rows;
   }
