@@ -15,7 +15,12 @@ const UNKNOWN_AUTHORITY = new Set([
 
 /** @param address host and port as they were written */
 export function dialErrorText(
-  error: NodeJS.ErrnoException & { readonly reason?: string; readonly cert?: { readonly raw?: Buffer } },
+  error: NodeJS.ErrnoException & {
+    readonly reason?: string;
+    readonly cert?: { readonly raw?: Buffer };
+    /** the name that the certificate was checked for, which `tls-server-name` can set */
+    readonly host?: string;
+  },
   address: string,
 ): string {
   const { code = "" } = error;
@@ -32,8 +37,9 @@ export function dialErrorText(
     return error.message.includes("socket hang up") ? "EOF" : `read tcp ${address}: read: connection reset by peer`;
   if (UNKNOWN_AUTHORITY.has(code)) return `${x509}certificate signed by unknown authority`;
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID" && error.cert?.raw !== undefined) {
-    const problem = hostnameProblem(namesOf(new X509Certificate(error.cert.raw)), host);
-    return `tls: failed to verify certificate: ${problem ?? `x509: certificate is not valid for ${host}`}`;
+    const expected = error.host ?? host;
+    const problem = hostnameProblem(namesOf(new X509Certificate(error.cert.raw)), expected);
+    return `tls: failed to verify certificate: ${problem ?? `x509: certificate is not valid for ${expected}`}`;
   }
   if (code === "EPROTO" && isPlainTextAnswer(error)) return "http: server gave HTTP response to HTTPS client";
   return tlsErrorText(error) ?? error.message;

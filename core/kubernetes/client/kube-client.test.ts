@@ -37,3 +37,18 @@ test("the error of a failed dial names the default port", async () => {
   const client = new KubeClient({ server: "https://127.0.0.1" }, { ...plainAddressBook, resolve: refuse }, "test");
   await expect(client.call("GET", "/api")).rejects.toThrow("dial tcp 127.0.0.1:443: connect: connection refused");
 });
+
+test("requests share a connection, whose server must have the expected name", async () => {
+  const { certificate: cert, key } = selfSigned(["api.test"], 1, new Date());
+  const server = createServer({ cert, key }, (_, response) => void response.end("ok"));
+  let connections = 0;
+  server.on("connection", () => connections++);
+  onTestFinished(() => server.close().closeAllConnections());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const access = { server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, ca: cert };
+  const client = new KubeClient({ ...access, serverName: "api.test" }, plainAddressBook, "test");
+  for (let call = 0; call < 3; call++) expect(await client.call("GET", "/livez")).toBe("ok");
+  expect(connections).toBe(1);
+  const mistaken = new KubeClient({ ...access, serverName: "other.test" }, plainAddressBook, "test");
+  await expect(mistaken.call("GET", "/livez")).rejects.toThrow("certificate is valid for api.test, not other.test");
+});

@@ -4,16 +4,15 @@
  */
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Agent } from "node:https";
-import { isIP } from "node:net";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { checkServerIdentity, createSecureContext } from "node:tls";
+import { createSecureContext } from "node:tls";
 import type { Address, AddressBook } from "../../base/platform/address-book.ts";
 import type { Suspension } from "../../base/platform/suspension.ts";
 import { destination } from "../../base/platform/confinement/sockets.ts";
 import { request } from "../../base/platform/confinement/http.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
-import { HttpsAgent } from "../../base/tls/https-agent.ts";
+import { expectingServer, HttpsAgent } from "../../base/tls/https-agent.ts";
 import { keyExchangeGroups } from "../../base/tls/key-exchange.ts";
 import { checkPair } from "../../base/tls/tls-info.ts";
 import type { KubeObject } from "../schema/index.ts";
@@ -146,8 +145,7 @@ export class KubeClient {
   ): { readonly sent: ClientRequest; readonly answer: Promise<IncomingMessage> } {
     if (this.closed) throw new Error("context canceled");
     const { server, ca, cert, token } = this.access;
-    const { hostname, host } = new URL(server);
-    const { serverName = hostname } = this.access;
+    const { host } = new URL(server);
     const payload = body === undefined ? undefined : Buffer.from(jsonText(body));
     const bearer = as?.token ?? token;
     const { address } = this;
@@ -164,8 +162,6 @@ export class KubeClient {
         ...(bearer !== undefined && { authorization: `Bearer ${bearer}` }),
         ...(payload !== undefined && { "content-type": type ?? "application/json", "content-length": payload.length }),
       },
-      servername: isIP(serverName) === 0 ? serverName : "",
-      checkServerIdentity: (_, certificate) => checkServerIdentity(serverName, certificate),
       ...(ca === undefined && { rejectUnauthorized: false }),
       agent: this.agent(as === undefined && cert !== undefined ? "own" : "plain"),
     });
@@ -181,7 +177,7 @@ export class KubeClient {
 
   /** Parses the keys once. Node would parse them for each connection, including each retry while the server is down. */
   private agent(kind: "own" | "plain"): Agent {
-    const { ca, cert, key } = this.access;
+    const { ca, cert, key, serverName = this.address.host } = this.access;
     // OpenSSL would refuse the same pair, but in its own words.
     if (kind === "own" && !this.agents.has(kind)) checkPair({ cert: Buffer.from(cert!), key: Buffer.from(key ?? "") });
     const agent =
@@ -190,6 +186,7 @@ export class KubeClient {
         ca,
         {
           keepAlive: true,
+          ...expectingServer(serverName),
           secureContext: createSecureContext({
             ca,
             ecdhCurve: keyExchangeGroups(),

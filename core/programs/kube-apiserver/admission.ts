@@ -1,14 +1,12 @@
 /** Determines the enabled admission plugins, and calls webhooks. */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
-import { isIP } from "node:net";
 import { json } from "node:stream/consumers";
-import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { destination } from "../../base/platform/confinement/sockets.ts";
 import { request } from "../../base/platform/confinement/http.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
-import { HttpsAgent } from "../../base/tls/https-agent.ts";
+import { expectingServer, HttpsAgent } from "../../base/tls/https-agent.ts";
 import {
   type AdmissionDependencies,
   OPTIONAL_PLUGINS,
@@ -64,10 +62,8 @@ export function webhookCaller(book: AddressBook): AdmissionDependencies["post"] 
         method: "POST",
         path: pathname + search,
         headers: { host, "content-type": "application/json" },
-        servername: isIP(hostname) === 0 ? hostname : "",
-        checkServerIdentity: (_, certificate) => checkServerIdentity(hostname, certificate),
         ...(ca !== "" && { ca }),
-        agent: new HttpsAgent(ca),
+        agent: new HttpsAgent(ca, expectingServer(hostname)),
         signal,
       });
       // After the response has begun, its stream reports the same error.

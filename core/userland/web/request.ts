@@ -1,15 +1,14 @@
 /** One HTTP or HTTPS request from one lab host to another. Nothing outside the lab is reachable. */
 import type { IncomingMessage } from "node:http";
-import { isIP } from "node:net";
 import { basename } from "node:path";
-import { checkServerIdentity, type ConnectionOptions, type TLSSocket } from "node:tls";
+import type { ConnectionOptions, TLSSocket } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
 import { destination } from "../../base/platform/confinement/sockets.ts";
 import { request as httpRequest } from "../../base/platform/confinement/http.ts";
 import { OutsideLabError } from "../../base/platform/confinement/lab-network.ts";
 import { STRICTER_THAN_GO } from "../../base/tls/chain-problem.ts";
-import { HttpsAgent } from "../../base/tls/https-agent.ts";
+import { expectingServer, HttpsAgent } from "../../base/tls/https-agent.ts";
 import { opensslAlert } from "../../base/tls/openssl-alerts.ts";
 
 export const CURL_VERSION = "8.14.1";
@@ -87,11 +86,8 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
     const sent = secure
       ? httpRequest({
           ...options,
-          agent: new OpensslAgent(ca, {}, request.now),
+          agent: new OpensslAgent(ca, expectingServer(name), request.now),
           rejectUnauthorized: !request.insecure,
-          ...(isIP(name) === 0 ? { servername: name } : { servername: "" }),
-          // verify the requested host name, whichever address it resolved to
-          checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
           ...(ca !== undefined && { ca }),
           ...(request.cert !== "" && {
             cert: fileOf(request.cert, 58, "could not load PEM client certificate"),

@@ -6,8 +6,6 @@ import { releaseIn, userAgentOf } from "../../../base/platform/kubernetes-versio
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import { isIP } from "node:net";
-import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import type { KubectlRun } from "../../../base/platform/address-book.ts";
 import { destination } from "../../../base/platform/confinement/sockets.ts";
 import { PlainAgent, request } from "../../../base/platform/confinement/http.ts";
@@ -17,7 +15,7 @@ import { isPlainObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
 import { dialErrorText } from "../../../base/tls/dial-errors.ts";
-import { HttpsAgent } from "../../../base/tls/https-agent.ts";
+import { expectingServer, HttpsAgent } from "../../../base/tls/https-agent.ts";
 import { hostTime } from "../../host-time.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
@@ -67,9 +65,12 @@ export class ApiClient {
         true,
       );
     }
+    const identity = target.serverName === "" ? this.url.hostname.replace(/^\[|\]$/g, "") : target.serverName;
     this.agent =
       this.url.protocol === "https:"
-        ? new HttpsAgent(target.ca, { keepAlive: true, maxSockets: 16 }, () => hostTime(io))
+        ? new HttpsAgent(target.ca, { keepAlive: true, maxSockets: 16, ...expectingServer(identity) }, () =>
+            hostTime(io),
+          )
         : new PlainAgent({ keepAlive: true, maxSockets: 16 });
   }
 
@@ -189,13 +190,10 @@ export class ApiClient {
       const name = `Impersonate-Extra-${encodeURIComponent(key)}`;
       headers[name] = [...(headers[name] ?? []), value!];
     }
-    const identity = target.serverName === "" ? host : target.serverName;
     const tls = !secure
       ? {}
       : {
           rejectUnauthorized: !target.insecure,
-          servername: isIP(identity) === 0 ? identity : "",
-          checkServerIdentity: (_: string, certificate: PeerCertificate) => checkServerIdentity(identity, certificate),
           ...(target.ca === undefined ? {} : { ca: target.ca }),
           ...(target.cert === undefined ? {} : { cert: target.cert }),
           ...(target.key === undefined ? {} : { key: target.key }),
