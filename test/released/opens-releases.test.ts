@@ -2,7 +2,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { LESSON_PLACE, lessonPlaceIn } from "./set-contents.ts";
+import {
+  LESSON_PLACE,
+  lessonPlaceIn,
+  REHEARSAL_RESULT,
+  REHEARSAL_SETTINGS,
+  rehearsalRecordIn,
+} from "./set-contents.ts";
 import { canUseSets, checkSet, StoredSet } from "./stored-set.ts";
 
 /** These are older than the release script. */
@@ -24,10 +30,22 @@ describe.skipIf(!canUseSets)("the stored sets of releases (Linux; npm run build)
       expect(places.read(lesson)).toEqual(LESSON_PLACE);
     });
 
+  for (const version of releases.slice(0, releases.indexOf("0.6.0")))
+    it(`the Rehearse tab has the settings and the result that ${version} stored`, async () => {
+      const set = new StoredSet(join(import.meta.dirname, `${version}.tar.gz`));
+      onTestFinished(() => set.remove());
+      expect((await rehearsalRecordIn(set)).read()).toMatchObject({
+        settings: REHEARSAL_SETTINGS,
+        results: [REHEARSAL_RESULT],
+        problem: "",
+      });
+    });
+
   it("a check fails if its command fails, or if its output lacks a text", async () => {
     const set = new StoredSet();
     onTestFinished(() => set.remove());
     await expect(set.perform({ args: ["class", "add", "lost.qclass"] })).rejects.toThrow("exited with 1");
+    await expect(set.perform({ args: ["class", "list"], exits: 1 })).rejects.toThrow("exited with 0");
     await expect(set.perform({ args: ["class", "list"], prints: ["lost"] })).rejects.toThrow('did not print "lost"');
   });
 });

@@ -5,10 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";
 
-/** A command of quorum-lab that must exit with 0. */
+/** A command of quorum-lab, with its expected result. */
 export interface Step {
   readonly args: readonly string[];
   readonly input?: string;
+  /** its exit code; by default 0 */
+  readonly exits?: number;
   /** texts that its standard output must contain */
   readonly prints?: readonly string[];
 }
@@ -49,11 +51,11 @@ export class StoredSet {
   }
 
   /** @returns its standard output @throws Error if it fails, or does not print what it must */
-  async perform({ args, input = "", prints = [] }: Step): Promise<string> {
+  async perform({ args, input = "", exits = 0, prints = [] }: Step): Promise<string> {
     const { code, stdout, stderr } = await this.run(args, { input });
     const absent = prints.find((text) => !stdout.includes(text));
-    if (code === 0 && absent === undefined) return stdout;
-    const problem = code === 0 ? `did not print ${JSON.stringify(absent)}` : `exited with ${code}`;
+    if (code === exits && absent === undefined) return stdout;
+    const problem = code === exits ? `did not print ${JSON.stringify(absent)}` : `exited with ${code}`;
     throw new Error(`quorum-lab ${args.join(" ")}: ${problem}\n${stdout}${stderr}`);
   }
 
