@@ -77,7 +77,9 @@ export function isHeartbeat(request: KubeRequest): boolean {
 export function retainedRequests(before: readonly KubeRequest[], more: readonly KubeRequest[]): readonly KubeRequest[] {
   const all = [...before, ...more];
   if (all.length <= KUBE_REQUESTS_MAX) return all;
-  return all.filter((request, at) => at >= all.length - NEWEST || !isHeartbeat(request)).slice(-KUBE_REQUESTS_MAX);
+  const wanted = all.filter((request, at) => at >= all.length - NEWEST || !isHeartbeat(request));
+  // With room for more, the next requests need no search.
+  return wanted.slice(NEWEST - KUBE_REQUESTS_MAX);
 }
 
 /** @param requests in chronological order @returns newest first */

@@ -2,8 +2,11 @@
 import { once } from "node:events";
 import type { Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
+import { createSecureContext } from "node:tls";
+import { memoize } from "../../../base/platform/memoize.ts";
 import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
 import type { Suspension } from "../../../base/platform/suspension.ts";
+import { keyExchangeGroups } from "../../../base/tls/key-exchange.ts";
 import type { Proxy, Server } from "./configuration.ts";
 import { connect, connectTls, destination } from "../../../base/platform/confinement/sockets.ts";
 import { OutsideLabError } from "../../../base/platform/confinement/lab-network.ts";
@@ -19,6 +22,8 @@ export type Log = (level: "WARNING" | "ALERT", text: string) => void;
 /** No server in a lab understands this header, so its addresses do not matter. */
 const PROXY_HEADER = "PROXY UNKNOWN\r\n";
 const RETRY_MS = 1000;
+/** A new context would add a third to the cost of each check. */
+const checkContext = memoize(1, () => createSecureContext({ ecdhCurve: keyExchangeGroups() }));
 
 export class Backend {
   readonly down = new Set<Server>();
@@ -126,7 +131,10 @@ export class Backend {
       if (sendsProxy) plain.write(PROXY_HEADER);
       if (check!.tls || checksByTls) {
         layer = 6;
-        socket = connectTls({ socket, rejectUnauthorized: false }).on("error", () => undefined);
+        socket = connectTls({ socket, secureContext: checkContext(), rejectUnauthorized: false }).on(
+          "error",
+          () => undefined,
+        );
         await once(socket, "secureConnect", { signal });
       }
       if (path === undefined) return [true, `Layer${layer} check passed`];
