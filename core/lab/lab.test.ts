@@ -297,7 +297,7 @@ describe("a lab", () => {
     const frames: BackendFrame[] = [];
     const [session, other] = [new WindowSession(lab, (frame) => frames.push(frame)), new WindowSession(lab, () => 0)];
     const hide = (hidden: boolean) =>
-      session.receive({ type: "command", id: 1, name: "window.hide", args: { hidden } });
+      session.receive({ type: "command", id: 1, name: "window.pace", args: { pace: hidden ? "hidden" : "lively" } });
     session.start();
     other.start();
     await hide(true);

@@ -1,5 +1,6 @@
 /** Whether the user or the lab is doing something, and whether anyone can see the window. An idle window saves power. */
 import { on } from "svelte/events";
+import type { WindowPace } from "../../core/contract/window/commands.ts";
 
 /** How long the window stays lively after a key or a click. */
 export const AFTER_INPUT_MS = 15_000;
@@ -25,6 +26,10 @@ export class Activity {
   /** Only routine traffic has happened lately, so it is drawn with few frames. An audience watches without input. */
   get isCalm(): boolean {
     return this.#isIdle && !this.#isPresenting();
+  }
+
+  get pace(): WindowPace {
+    return this.isUnseen ? "hidden" : this.isCalm ? "calm" : "lively";
   }
 
   startEffects(): void {

@@ -3,7 +3,8 @@
 import { expect, test, vi } from "vitest";
 import type { Change } from "../../core/contract/changes.ts";
 import type { MessageMark } from "../../core/contract/raft/state.ts";
-import { at, controlPlaneState } from "../testing/control-plane-state.ts";
+import { untilNextSecond } from "../../core/contract/window/routine.ts";
+import { WindowSession } from "../../core/lab/ui-server/window-session.ts";
 import { etcdLab, NOW } from "../testing/lab-states.ts";
 import { StoredLab } from "../testing/stored-lab.ts";
 import { Ui } from "../testing/ui.ts";
@@ -12,10 +13,11 @@ import { AFTER_CHANGE_MS, AFTER_INPUT_MS, UNSEEN_AFTER_MS } from "./activity.sve
 
 const keys = (key: string): Change => ({ type: "keys", revision: 9, keys: [btoa(key)] });
 
-async function calmWindow(state = etcdLab().state): Promise<{ ui: Ui; lab: StoredLab }> {
-  const lab = new StoredLab(state);
+async function calmWindow(): Promise<{ ui: Ui; lab: StoredLab }> {
+  const lab = new StoredLab(etcdLab().state);
   const ui = await Ui.open("cluster", lab);
   await ui.advance(AFTER_INPUT_MS);
+  await ui.advance(untilNextSecond(Date.now()) + 10);
   expect(ui.app.activity.isCalm).toBe(true);
   return { ui, lab };
 }
@@ -30,7 +32,22 @@ function append(): MessageMark {
   return marks.find(({ type, to }) => type === "MsgApp" && to === "m2")!;
 }
 
-test("a calm window applies ten routine updates a second together, and shows the last one", async () => {
+test("a snapshot replaces the updates that wait, and later updates follow it without a gap", () => {
+  const lab = new StoredLab(etcdLab().state);
+  const frames: string[] = [];
+  const session = new WindowSession(lab, (frame) => "seq" in frame && frames.push(`${frame.type} ${frame.seq}`));
+  session.start();
+  void session.receive({ type: "command", id: 1, name: "window.pace", args: { pace: "calm" } });
+  lab.send(keys("/registry/leases/a"));
+  lab.send(keys("/a"));
+  lab.send(keys("/registry/leases/a"));
+  session.resync();
+  lab.send(keys("/a"));
+  session.close();
+  expect(frames).toEqual(["snapshot 0", "changes 1", "snapshot 3", "changes 4"]);
+});
+
+test("a calm window gets ten routine updates a second together, and shows the last one", async () => {
   const { ui, lab } = await calmWindow();
   const member = ui.app.lab.members[1]!;
   const states = new Set([ui.app.lab.state]);
@@ -67,7 +84,7 @@ test("neither presenter mode nor slow motion is calm", async () => {
   lab.send({ type: "faults", faults: [fault] });
   await ui.advance(AFTER_CHANGE_MS);
   lab.send({ type: "messages", marks: [append()], unsampled: 0 });
-  await ui.advance();
+  await ui.advance(1000);
   expect(ui.app.activity.isCalm).toBe(false);
 });
 
@@ -76,7 +93,7 @@ test("a calm ring moves one message per direction every three seconds, in hops",
   ui.app.preferences.set("moving", true);
   const mark = append();
   const places = new Map<Element, Set<string>>();
-  for (let id = 1; id <= 60; id++) {
+  for (let id = 1; id <= 55; id++) {
     lab.send({ type: "messages", marks: [{ ...mark, id }], unsampled: 0 });
     await ui.advance(100);
     for (const flight of document.querySelectorAll<HTMLElement>(".flight"))
@@ -93,22 +110,6 @@ test("the message that ends the calm is drawn at once", async () => {
   lab.send(keys("/a"));
   await ui.advance();
   expect(ui.names(".flights > *")).toEqual(["append 1181"]);
-});
-
-test("in a calm picture, a controller's read is a still dot, and a client's write still has its turn", async () => {
-  const { ui, lab } = await calmWindow(controlPlaneState("cskae", NOW));
-  const request = { kind: "request", resource: "pods", name: "web", outcome: "done", heartbeat: false } as const;
-  const send = (verb: string, from: string): void =>
-    lab.send({
-      type: "traffic",
-      marks: [{ ...request, verb, path: [from, "m1a"].map(at), id: 1, at: NOW, revision: 7 }],
-    });
-  send("get", "m1c");
-  await ui.advance(1000);
-  expect([ui.element("traffic").childElementCount, document.querySelectorAll("circle.beat").length]).toEqual([0, 1]);
-  send("create", "m0-");
-  await ui.advance(600);
-  expect(ui.element("traffic").childElementCount).toBe(1);
 });
 
 test("a window that stays hidden tells the lab, ends its subscriptions, and is current when it is shown", async () => {

@@ -1,6 +1,6 @@
 /**
- * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame, or once a second
- * while the window is calm or hidden. Events (messages, key changes, terminal output) go to listeners immediately.
+ * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame. Events
+ * (messages, key changes, terminal output) go to listeners immediately.
  */
 import { isStateChange, type StateChange, type Change } from "../../core/contract/changes.ts";
 import { type Args, type CommandWith, entryOf, type CommandName, type Reply } from "../../core/contract/commands.ts";
@@ -12,18 +12,18 @@ import type { StepModeView } from "../../core/contract/raft/state.ts";
 import type { MemberView } from "../../core/contract/members/state.ts";
 import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import type { ViewTopic } from "../../core/contract/window/commands.ts";
+import { isRoutine } from "../../core/contract/window/routine.ts";
 import { downMembersOf, faultOnsetsOf, listedFaultsOf, stoppedComponentsOf } from "../derive/down-members.ts";
 import { directFaultsOf, hostGroupsOf, latenciesOf } from "../derive/zones.ts";
 import type { Zone } from "../../core/contract/zones/state.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { clusterStatusOf } from "../derive/cluster-status.ts";
 import { statusMessageOf } from "../derive/headline.ts";
-import { isInSlowMotion, isRoutine } from "../derive/routine.ts";
 import { CommandChannel } from "../link/commands.ts";
 import type { Activity } from "./activity.svelte.ts";
 import { faultsOfTimeline, spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";
-import { everySecond, untilNextSecond } from "./seconds.ts";
+import { everySecond } from "./seconds.ts";
 import { stable } from "./stable.svelte.ts";
 import { wantedLab, wantLab } from "./which-lab.ts";
 import { text } from "../text/index.ts";
@@ -46,7 +46,7 @@ const CALM_STRIP_STEP_MS = 5000;
  */
 const FLOOD_ENTRIES = 8;
 const FLOOD_MS = 50;
-/** The limit on changes that wait to be applied. A browser slows the timers of a hidden window. */
+/** The limit on changes that wait for an animation frame. */
 const PENDING_MAX = 4000;
 const NOT_STEPPING: StepModeView = { stepping: false, letters: [] };
 
@@ -150,9 +150,8 @@ export class LabStore {
   #logReaders = 0;
   #appliedAt = -Infinity;
   #unseen: ReturnType<typeof setTimeout> | undefined;
-  #nextSecond: ReturnType<typeof setTimeout> | undefined;
-  /** The backend may have been told that this window is hidden. */
-  #hasHidden = false;
+  /** The backend may have been told that this window is not lively. */
+  #hasSlowed = false;
   /** Incoming frames belong to a different lab than the one that this window requested. */
   #away = false;
   /** The page is about to reload with another lab. */
@@ -179,14 +178,14 @@ export class LabStore {
 
   startEffects(): void {
     $effect(() => everySecond(() => this.online && this.#advanceStrip(CALM_STRIP_STEP_MS)));
-    // A window that is hidden now does not get the frame that it asked for. A window that is shown must be current.
+    // A window that is hidden now does not get the animation frame that it has asked for.
     $effect(() => on(document, "visibilitychange", () => this.#apply()));
-    // A new connection counts as shown.
+    const pace = $derived(this.#activity.pace);
     $effect(() => {
-      const hidden = this.#activity.isUnseen;
-      this.#hasHidden ||= hidden;
+      // A snapshot may come from a new connection, which is lively.
       void this.#snapshots;
-      if (this.online && this.#hasHidden) this.#commands.call("window.hide", { hidden }).catch(() => undefined);
+      this.#hasSlowed ||= pace !== "lively";
+      if (this.online && this.#hasSlowed) this.#commands.call("window.pace", { pace }).catch(() => undefined);
     });
   }
 
@@ -342,11 +341,12 @@ export class LabStore {
       }
       this.#seq = frame.seq;
       this.#frameAt = Date.now();
-      const isNews = !frame.changes.every(isRoutine);
-      if (isNews || isInSlowMotion(this.present)) this.#activity.wake();
+      // In slow motion, the user follows every message without touching the window.
+      const isSlow = this.present?.faults.some(({ kind }) => kind === "slow-motion") === true;
+      if (isSlow || !frame.changes.every(isRoutine)) this.#activity.wake();
       for (const change of frame.changes) this.#take(change);
-      if (this.#pending.length > PENDING_MAX) this.#apply();
-      else if (document.hidden || this.#activity.isCalm) this.#applyAtNextSecond();
+      // A hidden window gets no animation frames, and a calm window gets only one update a second.
+      if (document.hidden || this.#activity.isCalm || this.#pending.length > PENDING_MAX) this.#apply();
       else if (
         frame.changes.some((change) => !isEvent(change) && (change.type !== "log" || this.#logsAreDue(frame.changes)))
       )
@@ -380,14 +380,9 @@ export class LabStore {
     });
   }
 
-  #applyAtNextSecond(): void {
-    if (this.#pending.length > 0) this.#nextSecond ??= setTimeout(() => this.#apply(), untilNextSecond());
-  }
-
   #apply(): void {
     clearTimeout(this.#unseen);
-    clearTimeout(this.#nextSecond);
-    this.#unseen = this.#nextSecond = undefined;
+    this.#unseen = undefined;
     this.#appliedAt = performance.now();
     const pending = this.#pending;
     this.#pending = [];

@@ -1,7 +1,6 @@
 /** The window's clock. Everything that it drives changes in the same frame, because each frame costs CPU time. */
 import { on } from "svelte/events";
-
-export const untilNextSecond = (): number => 1000 - (Date.now() % 1000);
+import { untilNextSecond } from "../../core/contract/window/routine.ts";
 
 /**
  * Calls `run` at each full second while the window is visible, and when the window becomes visible.
@@ -12,10 +11,10 @@ export function everySecond(run: () => void): () => void {
   const tick = (): void => {
     clearTimeout(timer);
     if (document.hidden) return;
-    timer = setTimeout(tick, untilNextSecond());
+    timer = setTimeout(tick, untilNextSecond(Date.now()));
     run();
   };
-  timer = setTimeout(tick, untilNextSecond());
+  timer = setTimeout(tick, untilNextSecond(Date.now()));
   const stopListening = on(document, "visibilitychange", tick);
   return () => {
     clearTimeout(timer);

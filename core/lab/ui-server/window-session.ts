@@ -8,6 +8,8 @@ import { checkFrame } from "../../contract/check.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { LabBackend, MultiLabBackend, WindowBackend } from "../../contract/backend.ts";
 import type { BackendFrame } from "../../contract/protocol.ts";
+import type { WindowPace } from "../../contract/window/commands.ts";
+import { FrameGatherer } from "./frame-gatherer.ts";
 import type { UiSettingsFile } from "./ui-settings.ts";
 
 /** Maximum commands in flight per window. Further ones are rejected as "busy". */
@@ -37,21 +39,23 @@ export class WindowSession {
   readonly #window: WindowBackend | undefined;
   readonly #send: (frame: BackendFrame) => void;
   readonly #settings: UiSettingsFile | undefined;
-  /** the sequence number of the last frame or snapshot sent */
+  /** the sequence number of the lab's last frame or snapshot */
   #sent = -1;
   #inFlight = 0;
   readonly #number = ++sessions;
   /** the window's subscriptions, by name */
   readonly #looks = new Map<string, Look>();
   #closed = false;
-  #isHidden = false;
+  #pace: WindowPace = "lively";
+  readonly #gatherer = new FrameGatherer((frame) => this.#send(frame));
   #stop: () => void = () => undefined;
 
   readonly #handlers: Handlers<CommandsOf<"window">> = {
     "window.keep": ({ settings }) => this.#settings?.keep(settings),
-    "window.hide": ({ hidden }) => {
-      if (hidden === this.#isHidden || this.#closed) return;
-      this.#isHidden = hidden;
+    "window.pace": ({ pace }) => {
+      const wasHidden = this.#pace === "hidden";
+      this.#pace = pace;
+      if (wasHidden === (pace === "hidden") || this.#closed) return;
       this.#stop();
       this.#follow();
     },
@@ -76,8 +80,8 @@ export class WindowSession {
     this.#stop = this.#host.subscribe((frame) => {
       if (this.#closed || frame.seq <= this.#sent) return;
       this.#sent = frame.seq;
-      this.#send(frame);
-    }, this.#isHidden);
+      this.#gatherer.add(frame, this.#pace !== "lively");
+    }, this.#pace === "hidden");
   }
 
   /** Sends a new snapshot, when the window has just connected or has missed a frame. */
@@ -85,6 +89,7 @@ export class WindowSession {
     if (this.#closed) return;
     const { seq, state } = this.#host.snapshot();
     this.#sent = seq;
+    this.#gatherer.reset();
     this.#send({ type: "snapshot", seq, at: Date.now(), state });
   }
 
@@ -122,6 +127,7 @@ export class WindowSession {
     for (const look of this.#looks.values())
       this.#host.execute("view.look", { ...look, on: false }).catch(() => undefined);
     this.#stop();
+    this.#gatherer.reset();
     this.#window?.close();
   }
 
@@ -138,6 +144,9 @@ export class WindowSession {
   }
 
   #reply(frame: ReplyFrame): void {
-    if (!this.#closed) this.#send(frame);
+    if (this.#closed) return;
+    // A reply must not overtake the changes that preceded it.
+    this.#gatherer.flush();
+    this.#send(frame);
   }
 }

@@ -3,7 +3,6 @@
   except that a member that is dragged away is partitioned, and stays there until it is reconnected.
 -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import { act } from "../../actions/act.ts";
   import { isLive, roleOf } from "../../derive/member-display.ts";
   import { sidesOf } from "../../derive/partition.ts";
@@ -83,9 +82,6 @@
       worded: () => names.length <= WORDED_MAX,
       onundrawn: note,
       onchoose: (mark) => (screen.selection = { kind: "message", mark }),
-    });
-    $effect(() => {
-      if (!activity.isCalm) untrack(() => flights.release());
     });
     const stop = lab.on("messages", (change) => {
       flights.launch(change.marks);

@@ -8,7 +8,6 @@
  */
 import type { MessageMark } from "../../../core/contract/raft/state.ts";
 import { termClass } from "../../derive/member-display.ts";
-import { untilNextSecond } from "../../state/seconds.ts";
 import { text } from "../../text/index.ts";
 import { along, labelOffset, rims } from "./geometry.ts";
 import type { Point } from "./geometry.ts";
@@ -26,7 +25,7 @@ const LOST_MS = 320;
 const BEYOND_MS = 200;
 const HOPS = 4;
 const HOP_MS = 130;
-/** The least pause between two pulses of a calm window. A pulse also waits for the next full second. */
+/** A calm window gets its messages once a second. It draws a pulse from every third of those batches. */
 const PULSE_PAUSE_MS = 2500;
 const DRAWN_MAX = 72;
 const LABELS_MAX = 5;
@@ -115,9 +114,7 @@ export class MessageAnimations {
   readonly #flights = new Map<HTMLElement, Flight>();
   /** The directions that already have a label. A second one would overlap it. */
   readonly #worded = new Set<string>();
-  /** The messages for the next pulse, by direction. */
-  readonly #gathered = new Map<string, MessageMark>();
-  #pulseTimer: ReturnType<typeof setTimeout> | undefined;
+  #pulse = { at: -Infinity, directions: new Set<string>() };
 
   constructor(layer: HTMLElement, options: MessageAnimationOptions) {
     this.#layer = layer;
@@ -139,32 +136,9 @@ export class MessageAnimations {
     };
   }
 
-  launch(marks: readonly MessageMark[]): void {
+  launch(all: readonly MessageMark[]): void {
     if (document.hidden) return;
-    if (!this.#options.calm()) return this.#draw(marks);
-    for (const mark of marks)
-      if (!isBeat(mark) || !this.#gathered.has(directionOf(mark))) this.#gathered.set(directionOf(mark), mark);
-    this.#awaitPulse();
-  }
-
-  /** Draws the messages that wait for a pulse. Call it when the calm ends, because they may be the reason. */
-  release(): void {
-    this.#draw([...this.#gathered.values()]);
-    this.#gathered.clear();
-  }
-
-  #awaitPulse(): void {
-    if (this.#gathered.size === 0) return;
-    this.#pulseTimer ??= setTimeout(() => {
-      this.release();
-      this.#pulseTimer = setTimeout(() => {
-        this.#pulseTimer = undefined;
-        this.#awaitPulse();
-      }, PULSE_PAUSE_MS);
-    }, untilNextSecond());
-  }
-
-  #draw(marks: readonly MessageMark[]): void {
+    const marks = this.#options.calm() ? this.#pulseOf(all) : all;
     let undrawn = 0;
     const ways = new Map<string, MessageMark[]>();
     for (const mark of marks) {
@@ -188,11 +162,19 @@ export class MessageAnimations {
   }
 
   clear(): void {
-    clearTimeout(this.#pulseTimer);
     this.#worded.clear();
     for (const flight of this.#flights.values()) clearTimeout(flight.timer);
     this.#flights.clear();
     this.#layer.replaceChildren();
+  }
+
+  /** The first message of each direction at the start of a pulse, and none during the pause. */
+  #pulseOf(marks: readonly MessageMark[]): MessageMark[] {
+    const now = performance.now();
+    if (now - this.#pulse.at >= PULSE_PAUSE_MS) this.#pulse = { at: now, directions: new Set() };
+    const { at, directions } = this.#pulse;
+    if (now - at >= HOP_MS) return [];
+    return marks.filter((mark) => !directions.has(directionOf(mark)) && directions.add(directionOf(mark)));
   }
 
   #under(event: Event): Flight | undefined {

@@ -20,7 +20,7 @@
   }
   const { layout, onshown }: Props = $props();
   const app = useApp();
-  const { activity, lab, preferences } = app;
+  const { lab, preferences } = app;
   const storyPlayer = app.feature(StoryPlayer);
   const LISTED_MAX = 10;
 
@@ -55,18 +55,14 @@
       // The story has a client's failure, and keeps it.
       const isTold = ({ path, outcome }: TrafficMark): boolean =>
         storyPlayer.story !== null && path[0]?.name === "client" && outcome !== "done";
-      // In a calm window, a minor request is drawn like a heartbeat. A failure still moves.
-      const standsStill = (mark: TrafficMark): boolean =>
-        activity.isCalm && !mark.heartbeat && !isNotable(mark) && mark.outcome !== "failed";
-      current.add(change.marks.filter((mark) => !isTold(mark) && !standsStill(mark)));
+      current.add(change.marks.filter((mark) => !isTold(mark)));
       const requests = change.marks.filter((mark) => isNotable(mark) && mark.kind === "request");
       if (requests.length > 0) latest = [...latest, ...requests].slice(-LISTED_MAX);
       for (const mark of change.marks) {
         const [from, to] = mark.path;
         // A standby only reads the Lease, and stays idle.
         const isRenewal = mark.resource === "leases" && mark.verb !== "get";
-        const isShown =
-          ((mark.heartbeat && isRenewal) || standsStill(mark)) && mark.kind === "request" && mark.outcome === "done";
+        const isShown = mark.heartbeat && mark.kind === "request" && isRenewal && mark.outcome === "done";
         if (isShown && from !== undefined && to !== undefined) coming.set(linkKey(from, to), mark);
       }
     });

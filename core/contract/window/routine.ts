@@ -1,6 +1,5 @@
 /** Tells what an idle lab sends all the time from what a user may be waiting for. Pure. */
-import type { Change } from "../../core/contract/changes.ts";
-import type { LabState } from "../../core/contract/state.ts";
+import type { Change } from "../changes.ts";
 
 /** Kubernetes' heartbeats write Leases and Nodes. A Node that really changes is in the stored part of the picture too. */
 const HEARTBEAT_KEY = /\/(?:leases|masterleases|minions)\//;
@@ -36,6 +35,5 @@ export function isRoutine(change: Change): boolean {
   }
 }
 
-/** In slow motion, the user follows every message, and need not touch the window. */
-export const isInSlowMotion = (state: LabState | null): boolean =>
-  state?.faults.some(({ kind }) => kind === "slow-motion") === true;
+/** A calm window's updates and its clock are both due at full seconds, so that the window draws them in one frame. */
+export const untilNextSecond = (now: number): number => 1000 - (now % 1000);
