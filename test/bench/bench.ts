@@ -7,6 +7,7 @@ import { availableParallelism, cpus, type } from "node:os";
 import { parseArgs } from "node:util";
 import { backups } from "./backups.ts";
 import { coldPuts } from "./cold.ts";
+import { commands } from "./commands/index.ts";
 import { drillStarts } from "./drill.ts";
 import { Figures, printMarkdown, printTable } from "./figures.ts";
 import { growth } from "./growth.ts";
@@ -32,6 +33,7 @@ const { values } = parseArgs({
     markdown: { type: "boolean", default: false },
     pods: { type: "string" },
     minutes: { type: "string", default: "120" },
+    commands: { type: "string" },
     megabytes: { type: "string", default: "100,1000" },
   },
 });
@@ -76,6 +78,7 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   growth: () =>
     growth(figures, values.pods?.split(",").map(Number) ?? (values.quick ? [200_000] : [10_000, 200_000, 2_000_000])),
   backups: () => backups(figures, values.quick ? 2 : 3, values.megabytes.split(",").map(Number)),
+  commands: () => commands(figures, values.commands?.split(",")),
   shell: () => shellFigures(figures, plan.watchRounds),
   drills: () => drillStarts(figures, startRounds),
   window: async () => {
