@@ -118,11 +118,13 @@ async function visitRun(
         overflow,
       );
     }
-    let data = run.subarray(at, at + pageSize);
-    if (overflow > 0) {
-      const whole = reading.whole.take((overflow + 1) * pageSize);
+    const length = (overflow + 1) * pageSize;
+    // The run has the overflow pages of all its pages but the last.
+    let data = run.subarray(at, at + length);
+    if (data.length < length) {
+      const whole = reading.whole.take(length);
       data.copy(whole);
-      for (const [from, to] of partsToCheck(data, whole.length)) {
+      for (const [from, to] of partsToCheck(data.subarray(0, pageSize), length)) {
         if (to <= pageSize) continue;
         const got = from + (await reading.fill(whole.subarray(from, to), id * pageSize + from));
         if (got < to)
