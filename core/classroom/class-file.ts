@@ -103,8 +103,8 @@ export async function writeClassFile(
  * @param directory must be empty; if the file is rejected, the caller removes what was unpacked
  * @throws ClassError, or a system error
  */
-export async function unpackClassFile(path: string, directory: string): Promise<Manifest> {
-  const source = createReadStream(path);
+export async function unpackClassFile(path: string, directory: string, signal?: AbortSignal): Promise<Manifest> {
+  const source = createReadStream(path, { signal });
   const gunzip = createGunzip();
   source.once("error", (error) => gunzip.destroy(error));
   const rules = new EntryRules();
@@ -118,6 +118,7 @@ export async function unpackClassFile(path: string, directory: string): Promise<
       } else await unpackEntry(entry, data, directory, rules);
     }
   } catch (error) {
+    signal?.throwIfAborted();
     if (source.errored) throw new ClassError(goError(source.errored), { cause: error });
     const isCorrupt = (error as NodeJS.ErrnoException).code?.startsWith("Z_") === true;
     if (!isCorrupt && !(error instanceof ArchiveError)) throw error;

@@ -12,7 +12,6 @@ import type { LessonLibrary } from "../lessons/library.ts";
 import { classesOf, learnersIn, outlinesOf } from "./class-outlines.ts";
 import type { ClassStore, OwnMaterial } from "./class-store.ts";
 import { chosenName, exportResults } from "./learner.ts";
-import { courseOf } from "./lesson-numbers.ts";
 import { ClassError } from "./manifest.ts";
 import { materialOf, overview } from "./overview.ts";
 import { OverviewSize } from "./overview-size.ts";
@@ -118,7 +117,7 @@ export class ClassService {
 
   private summary(args: Args<"class.summary">): ClassOverview {
     const { classes, shown } = this.classes(args.class);
-    const [learners, course] = [learnersOf(this.records()), courseOf(this.options.lessons)];
+    const [learners, course] = [learnersOf(this.records()), this.options.lessons.orderedNames()];
     const { drills } = this.options;
     const listed = shown === undefined ? learners : learnersIn(shown, learners);
     const known = shown === undefined ? { drill: drills.names(), lesson: course } : materialOf(shown, course);
@@ -132,7 +131,14 @@ export class ClassService {
   private overview({ format, class: wanted }: Args<"class.overview">): DrillFile {
     const { drills, lessons } = this.options;
     const { shown } = this.classes(wanted);
-    const text = overview(this.records(), drills.names(), format, courseOf(lessons), shown, drills.incidents.onCall());
+    const text = overview(
+      this.records(),
+      drills.names(),
+      format,
+      lessons.orderedNames(),
+      shown,
+      drills.incidents.onCall(),
+    );
     return { name: `class-overview.${EXTENSIONS[format]}`, type: TYPES[format], text };
   }
 }

@@ -73,12 +73,12 @@ export class ClassStore {
    * Adds a class, or replaces an older version of it. Nothing changes if that fails.
    * @throws ClassError, or a system error
    */
-  async add(path: string, own: OwnMaterial): Promise<AddedClass> {
+  async add(path: string, own: OwnMaterial, signal?: AbortSignal): Promise<AddedClass> {
     // Loaded on demand: every command that lists drills uses this class.
     const { unpackClassFile } = await import("./class-file.ts");
     const unpacked = this.temporaryDirectory();
     try {
-      const { name, title, packedAt } = await unpackClassFile(path, unpacked);
+      const { name, title, packedAt } = await unpackClassFile(path, unpacked, signal);
       refuseInvalidIncidents(unpacked);
       const before = this.classes().find((one) => one.name === name);
       if (before?.manifest !== undefined && before.manifest.packedAt > packedAt)

@@ -62,6 +62,13 @@ async function pack(name: string, packedAt = 1000): Promise<string> {
 }
 
 describe("a packed class", () => {
+  it("is not added after a cancellation", async () => {
+    await expect(store.add(await pack("intro"), own, AbortSignal.abort())).rejects.toThrow(
+      "This operation was aborted",
+    );
+    expect(stored()).toEqual([]);
+  });
+
   it("adds its lessons and drills to the built-in ones, and has its labs, until it is removed", async () => {
     const catalog = new LabCatalog({ directory: at("labs"), saved: at("saved"), version: "0", now: Date.now });
     await catalog.save(catalog.create("broken", PLAIN_SHAPE), at("intro", "labs", "Broken cluster.quorum-lab.tar.gz"));

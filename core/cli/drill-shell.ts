@@ -2,6 +2,7 @@
 import { type DrillRun, type Report, taskText } from "../drills/index.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { Keyboard } from "./keyboard.ts";
+import { gradeWithProgress } from "./with-drill.ts";
 
 /** The lab's prompt turns bracketed paste on, and a shell that is closed at its prompt leaves it on. */
 const PASTE_OFF = "\x1b[?2004l";
@@ -13,7 +14,7 @@ export async function runInteractively(
   signal: AbortSignal,
 ): Promise<Report | undefined> {
   await attachShell(drill, keyboard, signal);
-  return signal.aborted ? undefined : drill.finish();
+  return gradeWithProgress(drill, "", signal);
 }
 
 /** Attaches this terminal to a shell on the drill's host, until `drill finish`, the shell's exit or the signal. */

@@ -10,6 +10,7 @@ import { quote } from "../userland/shell/quote.ts";
 import { warnOfBackupCopy } from "./backup-copy-warning.ts";
 import { etcdProgram } from "./directories.ts";
 import type { LabRequest } from "./lab-arguments.ts";
+import { withProgress } from "./progress-line.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
 
 /** @throws CommandError, LabDirectoryError */
@@ -24,24 +25,26 @@ export async function runExport(
   warnOfBackupCopy(path, "the export");
   const scratch = catalog.temporaryDirectory();
   const parts = { clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: {} };
-  const result = await exportLab({
-    lab: path,
-    to,
-    directory: resolve(directory),
-    host,
-    scratch: scratch.path,
-    open: (copy) =>
-      createLab({
-        ...parts,
-        directory: copy,
-        otherBlocks: catalog.otherBlocks("export"),
-        name: "export",
-        members: 1,
-        version: "",
-      }),
-    now: new Date(),
-    signal,
-  }).finally(() => scratch.remove());
+  const result = await withProgress("Exporting", () =>
+    exportLab({
+      lab: path,
+      to,
+      directory: resolve(directory),
+      host,
+      scratch: scratch.path,
+      open: (copy) =>
+        createLab({
+          ...parts,
+          directory: copy,
+          otherBlocks: catalog.otherBlocks("export"),
+          name: "export",
+          members: 1,
+          version: "",
+        }),
+      now: new Date(),
+      signal,
+    }),
+  ).finally(() => scratch.remove());
   const { labName, members, release, tls, auth, snapshot, notes } = result.plan;
   const security = tls ? `mTLS with new certificates${auth ? ", auth" : ""}` : "no TLS, no auth";
   const lines = [

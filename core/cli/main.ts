@@ -18,7 +18,8 @@ const argv = process.argv.slice(2);
 
 nameSources();
 const stop = new AbortController();
-for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+for (const name of SIGNALS) {
   process.on(name, () => {
     // A second signal exits at once. Members exit by themselves when this process is gone.
     // Closing a terminal sends several hangups, and nobody is waiting then.
@@ -49,10 +50,17 @@ const LAB_COMMANDS: ReadonlySet<Arguments["command"]> = new Set([
 ]);
 let startsLab = false;
 
+/** These commands have nothing to clean up, and compute without a pause in which a signal's handler could run. */
+function onlyComputes(args: Arguments): boolean {
+  if (args.command === "lesson") return args.verb === "lint";
+  return args.command === "drill" && args.verb !== "run" && args.verb !== "new" && args.report === undefined;
+}
+
 async function run(): Promise<number> {
   const args = readArguments(argv);
   requireAvailableHere(args);
   startsLab = LAB_COMMANDS.has(args.command);
+  if (onlyComputes(args)) for (const name of SIGNALS) process.removeAllListeners(name);
   switch (args.command) {
     case "help":
       process.stdout.write(helpText(args.topic));
@@ -77,7 +85,7 @@ async function run(): Promise<number> {
     case "salvage":
       return (await import("./salvage.ts")).runSalvage(args.input, stop.signal);
     case "replay":
-      return (await import("./replay.ts")).runReplay(args.input);
+      return (await import("./replay.ts")).runReplay(args.input, stop.signal);
     case "sh":
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);
     case "lab":

@@ -7,11 +7,14 @@ import { CommandError } from "../contract/backend.ts";
 import { readPackedSegment } from "../contract/recording/file.ts";
 import { NOTE_CHARS_MAX } from "../contract/recording/facts.ts";
 import { closedPeriodsOf, OpenTime } from "../contract/recording/open-time.ts";
+import type { Progress } from "../contract/recording/range.ts";
 import { makeReplay } from "../contract/replay-file/replay-file.ts";
 import { RECORDING_START, TEMPLATE_FILE } from "../contract/replay-file/template.ts";
 import { openRecordingFile } from "../lab/recording/recording-backend.ts";
 import { uiDirectory } from "./directories.ts";
+import { isInterrupted } from "./interruption.ts";
 import { checkOutputFile, type OutputKind, writeOutputFile } from "./output-file.ts";
+import { ProgressLine } from "./progress-line.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import { tryWriting } from "./try-writing.ts";
@@ -34,7 +37,25 @@ function timeOf(input: CommandInput, option: string): number | undefined {
 }
 
 /** @returns the exit code @throws UsageError, CommandError, or a system error */
-export async function runReplay(input: CommandInput): Promise<number> {
+export async function runReplay(input: CommandInput, signal: AbortSignal): Promise<number> {
+  const line = new ProgressLine();
+  try {
+    return await writeReplay(input, line, signal);
+  } catch (error) {
+    if (signal.aborted) return 130;
+    throw error;
+  } finally {
+    line.clear();
+  }
+}
+
+async function writeReplay(input: CommandInput, line: ProgressLine, signal: AbortSignal): Promise<number> {
+  const during =
+    (task: string): Progress =>
+    (done, all) => {
+      signal.throwIfAborted();
+      line.show(task, done, all);
+    };
   const output = input.text("output") ?? "";
   if (output === "" || output === "-") throw new UsageError("replay needs -o FILE, the HTML file to write");
   const [start = 0, end = Number.POSITIVE_INFINITY] = [timeOf(input, "from"), timeOf(input, "to")];
@@ -44,7 +65,7 @@ export async function runReplay(input: CommandInput): Promise<number> {
     throw new UsageError(`--note takes at most ${NOTE_CHARS_MAX} characters`);
   checkOutputFile(output, REPLAY, (message) => new CommandError("bad-argument", plainLine(message)));
 
-  const { recording } = await openRecordingFile(input.operands[0]!);
+  const { recording } = await openRecordingFile(input.operands[0]!, during("Reading the recording"));
   const { facts } = recording;
   const seconds = (ms: number): string => plural(Math.round(ms / 1000), "second");
   // As in the player, the time for which the lab was closed does not count.
@@ -66,8 +87,10 @@ export async function runReplay(input: CommandInput): Promise<number> {
       template: readFileSync(join(uiDirectory(), TEMPLATE_FILE), "utf8"),
       secrets: [],
     },
-    () => undefined,
+    during("Making the replay"),
   );
+  line.clear();
+  if (await isInterrupted(signal)) return 130;
   if (!tryWriting(output, (file) => writeOutputFile(file, page))) return 1;
   process.stdout.write(
     `Wrote ${plainLine(output)}: ${seconds(time.between(from, to))}, ${formatBytes(Buffer.byteLength(page))}.\n` +

@@ -9,6 +9,7 @@ import { exampleLesson } from "../lessons/example.ts";
 import type { LessonLibrary } from "../lessons/library.ts";
 import type { LessonArguments } from "./class-arguments.ts";
 import { lessonLibrary } from "./libraries.ts";
+import { ProgressLine } from "./progress-line.ts";
 import { reportingClassErrors } from "./run-class.ts";
 import { isIncidentPath, type Selection, selectMaterial } from "./select-material.ts";
 import { asPath, pathArgument } from "./suggested-commands.ts";
@@ -46,14 +47,18 @@ export function lint(kind: Kind, library: DrillLibrary | LessonLibrary, given: S
   const selected = selectMaterial(kind, library, given);
   const all = selected ?? new Material(kind, library.directory).names();
   let [count, incidents] = [0, 0];
-  for (const name of all) {
+  const progress = new ProgressLine();
+  for (const [at, name] of all.entries()) {
+    progress.show("Validating", at, all.length);
     const isIncident = "incidents" in library && isIncidentPath(name);
     if (isIncident) incidents++;
     for (const problem of (isIncident ? library.incidents : library).lint(name)) {
       count++;
+      progress.clear();
       process.stdout.write(`${problemLine(name, problem)}\n`);
     }
   }
+  progress.clear();
   const others = all.length - incidents;
   const valid = [
     ...(others > 0 || incidents === 0 ? [plural(others, selected === undefined ? `built-in ${kind}` : kind)] : []),

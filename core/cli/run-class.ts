@@ -6,7 +6,7 @@ import { goError } from "../base/platform/errno-text.ts";
 import { plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { chosenName, exportResults } from "../classroom/learner.ts";
-import { courseOf, numberedLesson } from "../classroom/lesson-numbers.ts";
+import { numberedLesson } from "../classroom/lesson-numbers.ts";
 import { ClassError } from "../classroom/manifest.ts";
 import { CLASS_EXTENSION, type ClassView } from "../contract/classroom/state.ts";
 import { DrillFormatError, ProgressError } from "../drills/index.ts";
@@ -20,6 +20,7 @@ import {
   ownMaterial,
 } from "./libraries.ts";
 import { checkOutputFile, type OutputKind, reportKept, writeOutputFile } from "./output-file.ts";
+import { withProgress } from "./progress-line.ts";
 import { asPath, pathArgument } from "./suggested-commands.ts";
 import { RESULTS } from "./training-outputs.ts";
 
@@ -62,7 +63,7 @@ async function perform(args: ClassArguments, version: string, signal: AbortSigna
     case "pack":
       return pack(first, second, version, signal);
     case "add":
-      await addClass(first, {});
+      await addClass(first, {}, signal);
       return;
     case "list":
       return list(classStore().list(ownMaterial({})), args.json);
@@ -93,7 +94,7 @@ async function pack(directory: string, file: string | undefined, version: string
     recognizes: (head) => beginsAsClass(head.subarray(0, CLASS_HEAD_BYTES)),
   };
   checkOutputFile(path, kind, refusal);
-  reportKept(path, await writeClassFile(path, manifest, entries, signal));
+  reportKept(path, await withProgress("Packing", () => writeClassFile(path, manifest, entries, signal)));
   say(`Wrote ${path}: ${contents}.`);
 }
 
@@ -107,12 +108,12 @@ function isDirectory(given: string): boolean {
 }
 
 /** @returns the name of the class @throws ClassError, or a system error */
-export async function addClass(file: string, given: GivenMaterial): Promise<string> {
-  const { added, replaced } = await classStore()
-    .add(file, ownMaterial(given))
-    .catch((error: unknown) => {
-      throw error instanceof ClassError ? new ClassError(`${file}: ${error.message}`, { cause: error }) : error;
-    });
+export async function addClass(file: string, given: GivenMaterial, signal?: AbortSignal): Promise<string> {
+  const { added, replaced } = await withProgress("Unpacking", () =>
+    classStore().add(file, ownMaterial(given), signal),
+  ).catch((error: unknown) => {
+    throw error instanceof ClassError ? new ClassError(`${file}: ${error.message}`, { cause: error }) : error;
+  });
   say(`${replaced ? "Updated" : "Added"} the class "${added.title}".`);
   for (const { conflict } of [...added.lessons, ...added.drills, added.incidents])
     if (conflict !== "") process.stderr.write(`${conflict}.\n`);
@@ -121,8 +122,8 @@ export async function addClass(file: string, given: GivenMaterial): Promise<stri
 
 function list(classes: readonly ClassView[], json: boolean): void {
   if (json) return say(JSON.stringify(classes, null, 1));
-  if (classes.length === 0) say("You have no classes. Add one with quorum-lab class add FILE.");
-  const course = courseOf(lessonLibrary(undefined));
+  if (classes.length === 0) return say("You have no classes. Add one with quorum-lab class add FILE.");
+  const course = lessonLibrary(undefined).orderedNames();
   for (const { name, title, problem, lessons, drills, incidents, labs, exam } of classes) {
     say(`${name}: ${problem === "" ? title : plainLine(problem)}`);
     const numbered = lessons

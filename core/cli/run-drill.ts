@@ -20,7 +20,6 @@ import {
 } from "../drills/index.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { classesOf } from "../classroom/class-outlines.ts";
-import { courseOf } from "../classroom/lesson-numbers.ts";
 import { overview } from "../classroom/overview.ts";
 import { readResultFiles } from "../classroom/results-file.ts";
 import { learnersOf } from "../classroom/roster.ts";
@@ -35,6 +34,7 @@ import { progressFile } from "./directories.ts";
 import { showResults } from "./drill-results.ts";
 import { runInteractively } from "./drill-shell.ts";
 import { formatOf } from "./file-format.ts";
+import { isInterrupted } from "./interruption.ts";
 import { Keyboard } from "./keyboard.ts";
 import { addedClasses, drillLibrary, drillNamed, learnerRecord, lessonLibrary } from "./libraries.ts";
 import { nameAdvice } from "./name-advice.ts";
@@ -46,7 +46,7 @@ import { stageLine } from "./stage-line.ts";
 import { drillRunArguments } from "./suggested-commands.ts";
 import { DEBRIEF, OVERVIEW, reportFormatOf } from "./training-outputs.ts";
 import { tryWriting } from "./try-writing.ts";
-import { finishUnlessAborted, withDrill } from "./with-drill.ts";
+import { gradeWithProgress, withDrill } from "./with-drill.ts";
 
 export const SEEDS = 1_000_000;
 
@@ -108,13 +108,13 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
     case "results":
       return showResults(library, args);
     case "overview":
-      return writeOverview(library, args);
+      return writeOverview(library, args, signal);
     case "run":
       return run(args, version, signal);
   }
 }
 
-const course = (): string[] => courseOf(lessonLibrary(undefined));
+const course = (): string[] => lessonLibrary(undefined).orderedNames();
 const progress = () => readProgress(progressFile(), userInfo().username);
 
 function list(library: DrillLibrary, json: boolean): number {
@@ -154,7 +154,7 @@ function list(library: DrillLibrary, json: boolean): number {
 }
 
 /** A file that cannot be read is named, and the others still count. @returns 1 if there is such a file */
-async function writeOverview(library: DrillLibrary, args: DrillArguments): Promise<number> {
+async function writeOverview(library: DrillLibrary, args: DrillArguments, signal: AbortSignal): Promise<number> {
   if (args.report !== undefined) checkOutputFile(args.report, OVERVIEW, RangeError);
   const { records, problems } = await readResultFiles(args.names);
   for (const problem of problems) process.stderr.write(`${problem}\n`);
@@ -168,6 +168,7 @@ async function writeOverview(library: DrillLibrary, args: DrillArguments): Promi
     args.class === undefined ? undefined : findClass(args.class, records),
     library.incidents.onCall(),
   );
+  if (await isInterrupted(signal)) return 130;
   if (args.report === undefined) process.stdout.write(text);
   else if (!tryWriting(args.report, (file) => writeOutputFile(file, text))) return 1;
   return problems.length === 0 ? 0 : 1;
@@ -200,9 +201,7 @@ async function run(args: DrillArguments, version: string, signal: AbortSignal): 
     const report =
       keyboard !== undefined
         ? await runInteractively(drill, keyboard, signal)
-        : await solveWithScript(drill, args, signal).then(() =>
-            finishUnlessAborted(drill, args.solution ?? "", signal),
-          );
+        : await solveWithScript(drill, args, signal).then(() => gradeWithProgress(drill, args.solution ?? "", signal));
     if (report === undefined) return 130;
     const isSaved =
       args.solution !== undefined ||

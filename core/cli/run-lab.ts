@@ -6,8 +6,9 @@ import { CommandError } from "../contract/backend.ts";
 import type { LabShape, RealEtcdRelease } from "../contract/labs/state.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
+import type { Progress } from "../lab/library/progress.ts";
 import { warnOfBackupCopy } from "./backup-copy-warning.ts";
-import { ProgressLine } from "./progress-line.ts";
+import { withProgress } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
 import { table } from "./backup/table.ts";
 import { libraryDirectory, realEtcdChoicesDirectory, savedLabsDirectory } from "./directories.ts";
@@ -50,6 +51,8 @@ export async function runLab(args: LabArguments, version: string, signal: AbortS
 
 async function perform({ request, json }: LabArguments, catalog: LabCatalog, signal: AbortSignal): Promise<void> {
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
+  const during = <T>(task: string, work: (progress: Progress) => Promise<T>): Promise<T> =>
+    withProgress(task, (onProgress) => work({ signal, onProgress }));
   const realEtcdOf = (id: string): readonly RealEtcdRelease[] => catalog.realEtcdIn(catalog.directoryOf(id));
   const noteCopy = (lab: string): void => {
     if (realEtcdOf(catalog.find(lab)).length > 0)
@@ -78,7 +81,9 @@ async function perform({ request, json }: LabArguments, catalog: LabCatalog, sig
     }
     case "clone": {
       warnOfBackupCopy(catalog.directoryOf(catalog.find(request.lab)), "the clone");
-      const id = await catalog.clone(catalog.find(request.lab), request.name, signal);
+      const id = await during("Copying", (progress) =>
+        catalog.clone(catalog.find(request.lab), request.name, progress),
+      );
       say(`${request.name} is a copy of ${request.lab}. Start it: quorum-lab --lab ${id}`);
       noteCopy(request.lab);
       return;
@@ -96,11 +101,9 @@ async function perform({ request, json }: LabArguments, catalog: LabCatalog, sig
     }
     case "save": {
       warnOfBackupCopy(catalog.directoryOf(catalog.find(request.lab)), "the saved file");
-      const { path, bytes } = await catalog.save(
-        catalog.find(request.lab),
-        request.file === undefined ? undefined : resolve(request.file),
-        ARCHIVE_EXTENSION,
-        signal,
+      const file = request.file === undefined ? undefined : resolve(request.file);
+      const { path, bytes } = await during("Saving", (progress) =>
+        catalog.save(catalog.find(request.lab), file, ARCHIVE_EXTENSION, progress),
       );
       say(`${path} (${sizeWords(bytes)})`);
       noteCopy(request.lab);
@@ -110,18 +113,14 @@ async function perform({ request, json }: LabArguments, catalog: LabCatalog, sig
       return (await import("./export-lab.ts")).runExport(request, catalog, signal);
     case "open": {
       await catalog.sweep();
-      const line = new ProgressLine(
-        (done, total) => `Unpacking: ${Math.floor((done / total) * 100)}% of ${sizeWords(total)}`,
-      );
-      const { id, name } = await catalog
-        .import(resolve(request.file), request.name, { signal, onProgress: line.update })
-        .catch((error: unknown) => {
-          if (!(error instanceof CommandError && error.code === "bad-archive")) throw error;
-          // The message may quote the archive.
-          const named = error.message.includes(resolve(request.file)) ? "" : `${request.file}: `;
-          throw new CommandError(error.code, plainLine(named + error.message), { cause: error });
-        })
-        .finally(() => line.end());
+      const { id, name } = await during("Unpacking", (progress) =>
+        catalog.import(resolve(request.file), request.name, progress),
+      ).catch((error: unknown) => {
+        if (!(error instanceof CommandError && error.code === "bad-archive")) throw error;
+        // The message may quote the archive.
+        const named = error.message.includes(resolve(request.file)) ? "" : `${request.file}: `;
+        throw new CommandError(error.code, plainLine(named + error.message), { cause: error });
+      });
       say(`${name} is in your library. Start it: quorum-lab --lab ${id}`);
       warnOfBackupCopy(catalog.directoryOf(id));
     }

@@ -13,6 +13,7 @@ import { UsageError } from "./syntax/usage-error.ts";
 import type { ShArguments } from "./arguments.ts";
 import { etcdProgram, otherApiserver } from "./directories.ts";
 import { processTerminal } from "./process-terminal.ts";
+import { ProgressLine } from "./progress-line.ts";
 import { openCatalog } from "./run-lab.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
 import { readScript } from "./script-file.ts";
@@ -34,14 +35,16 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       ? mkdtempSync(join(tmpdir(), "quorum-lab-"))
       : resolveLabDirectory(args.lab, catalog);
   const terminal = processTerminal();
+  const progress = new ProgressLine();
+  const note = (text: string): void => (progress.clear(), terminal.err(`lab: ${text}\n`));
   try {
-    if (!fresh && !hasLab(directory))
-      terminal.err(`lab: the lab "${args.lab}" does not exist; creating it in ${directory}\n`);
+    if (!fresh && !hasLab(directory)) note(`the lab "${args.lab}" does not exist; creating it in ${directory}`);
+    progress.show("Starting the lab");
     const lab = await createLab({
       directory,
       ...(catalog !== undefined && { otherBlocks: catalog.otherBlocks(catalog.idOf(directory)) }),
       realEtcd: catalog?.realEtcdIn(directory) ?? [],
-      onDiskNotice: (text) => terminal.err(`lab: ${text}\n`),
+      onDiskNotice: note,
       keepsHistory: !fresh,
       name: "script",
       members: args.members,
@@ -56,23 +59,25 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       const host = lab.world.host(args.host);
       if (host === undefined)
         throw new UsageError(`no host ${args.host} in this lab: ${lab.world.hostNames().join(", ")}`);
-      for (const notice of lab.notices) terminal.err(`lab: ${notice}\n`);
+      for (const notice of lab.notices) note(notice);
       lab.start();
       await lab.whenRestored(signal);
       const expected = lab.hosts.some((one) => one.member.pid !== undefined);
       const waitMs = mayElectLeader(lab.hosts, lab.faults.active()) ? LEADER_WAIT_MS : NO_QUORUM_WAIT_MS;
       if (expected && !(await lab.waitForLeader(waitMs, signal)) && !signal.aborted) {
-        terminal.err("lab: no member is serving; running the script anyway\n");
-        if (lab.hosts.every((one) => one.view().raft === null)) terminal.err(`lab: ${SELF_TEST_ADVICE}\n`);
-      } else if (!(await lab.whenFounded(LEADER_WAIT_MS)) && !signal.aborted) {
-        terminal.err("lab: the lab's learners and users are not all created yet; running the script anyway\n");
+        note("no member is serving; running the script anyway");
+        if (lab.hosts.every((one) => one.view().raft === null)) note(SELF_TEST_ADVICE);
+      } else if (!(await lab.whenFounded(LEADER_WAIT_MS, signal)) && !signal.aborted) {
+        note("the lab's learners and users are not all created yet; running the script anyway");
       }
+      progress.clear();
       if (signal.aborted) return 130;
       return await runScript(script, { world: lab.world, host, terminal }, signal);
     } finally {
       await lab.close(fresh ? "discard" : "keep");
     }
   } finally {
+    progress.clear();
     terminal.release();
     if (fresh) rmSync(directory, { recursive: true, force: true });
   }

@@ -3,12 +3,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { nodeClock } from "../base/platform/node/clock.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { SETUP_STEPS, type SetupStep } from "../contract/drills/state.ts";
 import { DrillRun, type DrillRunOptions, type Report, StartGate } from "../drills/index.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { etcdProgram } from "./directories.ts";
+import { ProgressLine } from "./progress-line.ts";
 
 export const temporaryLabOptions = (version: string): DrillLabOptions => ({
   version,
@@ -88,4 +90,23 @@ export async function finishUnlessAborted(
   signal.addEventListener("abort", hurry);
   const report = await drill.finish(solution).finally(() => signal.removeEventListener("abort", hurry));
   return signal.aborted ? undefined : report;
+}
+
+/** Like `finishUnlessAborted`, and shows on a terminal what the grading waits for. */
+export async function gradeWithProgress(
+  drill: DrillRun,
+  solution: string,
+  signal: AbortSignal,
+): Promise<Report | undefined> {
+  const line = new ProgressLine();
+  const unsubscribe = drill.onChange(() => {
+    const step = drill.visibleChecks.find(({ running }) => running === true)?.reason;
+    line.show(step === undefined ? "Grading" : `Grading: ${plainLine(step)}`);
+  });
+  try {
+    return await finishUnlessAborted(drill, solution, signal);
+  } finally {
+    unsubscribe();
+    line.clear();
+  }
 }

@@ -97,10 +97,11 @@ export class Lab implements LabBackend {
   }
 
   /**
-   * Resolves to true when the bootstrap (learners, auth, kubeadm's last phases) is complete, or to false on timeout.
+   * Resolves to true when the bootstrap (learners, auth, kubeadm's last phases) is complete, or to false on
+   * timeout or when the signal aborts.
    */
-  async whenFounded(timeoutMs: number): Promise<boolean> {
-    return this.parts.bootstrap?.within(timeoutMs) ?? true;
+  async whenFounded(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    return this.parts.bootstrap?.within(timeoutMs, signal) ?? true;
   }
 
   /** @throws CommandError "unknown-host"; a system error if it cannot listen */

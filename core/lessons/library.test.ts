@@ -33,6 +33,7 @@ test("a teacher's lessons follow the built-in ones, and one that is invalid does
   expect(names.at(-1)).toBe("a");
   const given = new LessonLibrary(directory, () => [builtIn.directory], builtIn.directory);
   expect(given.readAll().lessons.map(({ name }) => name)).toEqual(names);
+  expect([library.orderedNames(), given.orderedNames()]).toEqual([names, names]);
   expect(invalid).toEqual([
     { name: "b", problem: "b/lesson.md:1: must begin with front matter between two lines of ---" },
   ]);

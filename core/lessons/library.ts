@@ -6,7 +6,12 @@ import { Material } from "../drills/format/material.ts";
 import { ParseCache } from "../drills/format/parse-cache.ts";
 import { highlightProblems } from "./format/highlights.ts";
 import type { Lesson } from "./format/lesson.ts";
-import { readLesson } from "./format/read-lesson.ts";
+import { readLesson, readOrder } from "./format/read-lesson.ts";
+
+interface Invalid {
+  readonly name: string;
+  readonly problem: string;
+}
 
 export class LessonLibrary extends Material {
   /** The directory whose lessons come first, so that a teacher's lessons do not change their numbers. */
@@ -33,18 +38,33 @@ export class LessonLibrary extends Material {
   }
 
   /** Every lesson that can be read, in the order of the course, and the reason for each that cannot. */
-  readAll(): { readonly lessons: Lesson[]; readonly invalid: { readonly name: string; readonly problem: string }[] } {
-    const lessons: Lesson[] = [];
-    const invalid: { name: string; problem: string }[] = [];
+  readAll(): { readonly lessons: Lesson[]; readonly invalid: Invalid[] } {
+    return this.inOrder((name) => this.read(name));
+  }
+
+  /** The names of `readAll`, but sooner: the steps of the built-in lessons need no validation. */
+  orderedNames(): string[] {
+    const isShipped = (name: string): boolean => this.builtIn !== undefined && this.isBuiltIn(name);
+    const { lessons } = this.inOrder((name) =>
+      isShipped(name) ? { name, order: readOrder(this.files(name)) } : this.read(name),
+    );
+    return lessons.map(({ name }) => name);
+  }
+
+  private inOrder<T extends Pick<Lesson, "name" | "order">>(
+    read: (name: string) => T,
+  ): { readonly lessons: T[]; readonly invalid: Invalid[] } {
+    const lessons: T[] = [];
+    const invalid: Invalid[] = [];
     for (const name of this.names()) {
       try {
-        lessons.push(this.read(name));
+        lessons.push(read(name));
       } catch (error) {
         if (!(error instanceof DrillFormatError)) throw error;
         invalid.push({ name, problem: error.message });
       }
     }
-    const source = ({ name }: Lesson): number => (existsSync(join(this.course, name)) ? 0 : 1);
+    const source = ({ name }: T): number => (existsSync(join(this.course, name)) ? 0 : 1);
     return { lessons: lessons.sort((a, b) => source(a) - source(b) || a.order - b.order), invalid };
   }
 

@@ -336,7 +336,7 @@ export const backupsText = {
   phases: {
     copying: "Making a private temporary copy",
     unpacking: "Unpacking",
-    reading: "Reading the database",
+    reading: "Reading",
     decoding: "Reading the objects",
     comparing: "Comparing the objects",
     restoring: "Restoring the database",

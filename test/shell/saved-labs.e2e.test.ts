@@ -54,17 +54,16 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
   });
 
   it.skipIf(process.platform === "win32")(
-    "lab open shows its progress, and removes the unpacked files on Ctrl-C",
+    "lab open prints no progress into a pipe, and removes the unpacked files on Ctrl-C",
     async () => {
       const [path, empty] = [join(base, "big.qlab"), join(base, "empty")];
       const served = serveEndlessArchive(path);
-      const { child, text, finished } = start(["lab", "open", path, "--labs", empty]);
-      await expect.poll(() => text.err, { timeout: 60_000 }).toMatch(/^Unpacking: \d+% of 200 MiB\n/);
+      const { child, finished } = start(["lab", "open", path, "--labs", empty]);
       await expect.poll(() => existsSync(join(empty, readdirSync(empty)[0]!, "big")), { timeout: 60_000 }).toBe(true);
       child.kill("SIGINT");
       expect(await finished).toMatchObject({
         code: 130,
-        err: expect.stringContaining("interrupted; nothing was changed") as unknown,
+        err: "quorum-lab: interrupted; nothing was changed\n",
       });
       expect(readdirSync(empty)).toEqual([]);
       await served;

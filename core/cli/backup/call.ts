@@ -7,12 +7,10 @@ import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { booleanOf, type CommandInput } from "../syntax/input.ts";
-import type { BackupProgress } from "../../contract/backups/report.ts";
+import { ProgressLine } from "../progress-line.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
 
-/** A quick command shows no progress. */
-const QUIET_MS = 500;
 /** For a token or an encryption configuration. */
 const TEXT_BYTES_MAX = MEBIBYTE;
 
@@ -25,8 +23,7 @@ export function positiveInteger(option: string, text: string): number {
 export class ProcessCall implements BackupCall {
   readonly task: BackupCall["task"];
   private readonly opened: Backup[] = [];
-  private readonly began = performance.now();
-  private progressLine = "";
+  private readonly progress = new ProgressLine();
   /** read once, because `diff` opens two backups and the files can be pipes */
   private keys: Pick<BackupOptions, "token" | "encryptionConfig"> | undefined;
 
@@ -34,7 +31,7 @@ export class ProcessCall implements BackupCall {
     readonly input: CommandInput,
     signal: AbortSignal,
   ) {
-    this.task = { signal, onProgress: (progress) => this.showProgress(progress) };
+    this.task = { signal, onProgress: ({ phase, done, total }) => this.progress.show(phase, done, total) };
   }
 
   get json(): boolean {
@@ -99,19 +96,19 @@ export class ProcessCall implements BackupCall {
   }
 
   async print(text: string): Promise<void> {
-    this.setProgressLine("");
+    this.progress.clear();
     this.task.signal.throwIfAborted();
     if (!process.stdout.write(text)) await once(process.stdout, "drain", { signal: this.task.signal });
   }
 
   note(line: string): void {
-    this.setProgressLine("");
+    this.progress.clear();
     process.stderr.write(`${plainLine(line)}\n`);
   }
 
   /** Also removes temporary copies. */
   close(): void {
-    this.setProgressLine("");
+    this.progress.clear();
     for (const backup of this.opened.splice(0)) backup.close();
   }
 
@@ -130,16 +127,5 @@ export class ProcessCall implements BackupCall {
     } catch (error) {
       throw error instanceof BackupError ? new BackupError(error.code, `${path}: ${error.message}`) : error;
     }
-  }
-
-  /** Only on a terminal: cron mails whatever a job writes to standard error. */
-  private showProgress({ phase, done, total }: BackupProgress): void {
-    if (!process.stderr.isTTY || performance.now() - this.began < QUIET_MS) return;
-    const percent = total > 0 ? ` ${Math.min(100, Math.floor((100 * done) / total))}%` : "";
-    this.setProgressLine(`${phase}${percent} (Ctrl-C cancels)`);
-  }
-
-  private setProgressLine(line: string): void {
-    if (line !== this.progressLine) process.stderr.write(`\r${(this.progressLine = line)}\x1b[K`);
   }
 }

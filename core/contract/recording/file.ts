@@ -161,7 +161,11 @@ function checkHeader(value: unknown): Header {
  * @param file its name, for error messages
  * @throws RecordingError
  */
-export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string): Promise<OpenedRecording> {
+export async function openRecording(
+  bytes: Uint8Array<ArrayBuffer>,
+  file: string,
+  onProgress?: (bytesDone: number, bytes: number) => void,
+): Promise<OpenedRecording> {
   if (bytes.length === 0) throw new RecordingError(file, 0, "a recording", "an empty file");
   const first = readMember(bytes, 0, file);
   const header = parsed(await unpack(first, file), checkHeader, file, 0, "a recording header");
@@ -170,6 +174,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   let commands: TypedCommands | undefined;
   let offset = first.end;
   for (let at = 0; at < header.segments.length; at++) {
+    onProgress?.(offset, bytes.length);
     if (offset >= bytes.length)
       throw new RecordingError(file, offset, `segment ${at + 1} of ${header.segments.length}`, "the end of the file");
     const member = readMember(bytes, offset, file);
@@ -185,6 +190,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   const kept: RecordedKey[] = [];
   let unpacked = 0;
   for (let at = 0; at < header.keyParts; at++) {
+    onProgress?.(offset, bytes.length);
     if (offset >= bytes.length)
       throw new RecordingError(file, offset, `part ${at + 1} of ${header.keyParts} of the keys`, "the end of the file");
     const member = readMember(bytes, offset, file);

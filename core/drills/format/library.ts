@@ -54,10 +54,13 @@ export class DrillLibrary extends Material {
   }
 
   /** Every drill that can be read, and the reason for each that cannot. */
-  readAll(): { readonly drills: Drill[]; readonly invalid: { readonly name: string; readonly problem: string }[] } {
+  readAll(names = this.names()): {
+    readonly drills: Drill[];
+    readonly invalid: { readonly name: string; readonly problem: string }[];
+  } {
     const drills: Drill[] = [];
     const invalid: { name: string; problem: string }[] = [];
-    for (const name of this.names()) {
+    for (const name of names) {
       try {
         drills.push(this.listed.get(this.files(name)));
       } catch (error) {

@@ -63,8 +63,10 @@ export class ResultStore {
 
   /** Newest first. @throws ProgressError */
   list(library: DrillLibrary): ResultSummary[] {
-    const titles = new Map(library.readAll().drills.map(({ name, title }) => [name, title]));
-    return summariesOf(readProgress(this.record.file, this.record.learner), titles);
+    const progress = readProgress(this.record.file, this.record.learner);
+    const tries = [...progress.attempts, ...(progress.exams ?? []).flatMap(({ tasks }) => tasks)];
+    const { drills } = library.readAll(library.names().filter((name) => tries.some(({ drill }) => drill === name)));
+    return summariesOf(progress, new Map(drills.map(({ name, title }) => [name, title])));
   }
 
   /** @returns undefined if no debrief was stored @throws ProgressError */

@@ -38,8 +38,9 @@ export class DrillSetup {
     await this.options.ownLab?.afterStart(this.inspector);
     if (drill.members > 0) await this.membersUp(signal);
     if (drill.kubernetes) await this.apiserversUp(signal);
+    const isFounded = await lab.whenFounded(HANG_MS, signal);
     if (signal.aborted) throw new DrillSetupError(drill.name, "it was interrupted");
-    if (!(await lab.whenFounded(HANG_MS))) throw new DrillSetupError(drill.name, "kubeadm did not finish");
+    if (!isFounded) throw new DrillSetupError(drill.name, "kubeadm did not finish");
     this.inspector.recordEtcdCa();
     await this.recordAccessControl(true, signal);
   }

@@ -8,8 +8,9 @@ import { createHash } from "node:crypto";
 import { closeSync, createReadStream, createWriteStream, existsSync, openSync, readdirSync, rmSync } from "node:fs";
 import { mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
+import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { createGunzip, createGzip } from "node:zlib";
+import { createGunzip } from "node:zlib";
 import * as v from "valibot";
 import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
@@ -23,6 +24,9 @@ import type { LabFile } from "./lab-file.ts";
 import { spaceProblem } from "./free-space.ts";
 import { relativeTarget, staysOnHost, storedTarget } from "./host-links.ts";
 import { makeDirectoryWithMode, walkLab } from "./copy-tree.ts";
+import { parallelGzip } from "./parallel-gzip.ts";
+import { byteCounter, type Progress } from "./progress.ts";
+import { writeSparse } from "./sparse-files.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 
 export { ArchiveError };
@@ -41,13 +45,6 @@ const MANIFEST_BYTES_MAX = 64 * 1024 * 1024;
 /** Limit on the total unpacked size. */
 const BYTES_MAX = 64 * 1024 ** 3;
 const CHUNK = 256 * 1024;
-
-/** Cancellation and progress of a long operation. */
-export interface Progress {
-  readonly signal?: AbortSignal;
-  /** reports the bytes unpacked so far; first called after the free-space check */
-  readonly onProgress?: (done: number, total: number) => void;
-}
 
 const listedEntry = v.object({
   /** relative to the lab's directory, with forward slashes */
@@ -86,10 +83,14 @@ export async function saveArchive(
   directory: string,
   path: string,
   about: { readonly file: LabFile; readonly savedAt: number; readonly program: string },
-  signal?: AbortSignal,
+  progress: Progress = {},
 ): Promise<number> {
+  const found = await Array.fromAsync(walkLab(directory));
+  // Each file is read twice, because the manifest with its hash comes first.
+  const advance = byteCounter([...found, ...found], progress);
+  const read = (file: string): AsyncIterable<Buffer> => chunksOf(storedPath(directory, file), advance);
   const entries: ListedEntry[] = [];
-  for await (const entry of walkLab(directory)) {
+  for (const entry of found) {
     const link = entry.target.startsWith("/") && {
       target: relativeTarget(entry.path, entry.target),
       absoluteTarget: entry.target,
@@ -97,7 +98,7 @@ export async function saveArchive(
     entries.push({
       ...entry,
       ...link,
-      sha256: entry.kind === "file" ? await hashOf(storedPath(directory, entry.path), signal) : "",
+      sha256: entry.kind === "file" ? await hashOf(read(entry.path)) : "",
     });
   }
   const manifest: Manifest = {
@@ -116,16 +117,14 @@ export async function saveArchive(
   const archive = writeTar(async (add) => {
     await add({ path: MANIFEST, kind: "file", mode: 0o644, size: text.length, target: "", at }, text);
     for (const entry of entries) {
-      const data =
-        entry.kind === "file"
-          ? createReadStream(storedPath(directory, entry.path), { highWaterMark: CHUNK })
-          : undefined;
+      const data = entry.kind === "file" ? Readable.from(read(entry.path), { objectMode: false }) : undefined;
       await add({ ...entry, path: `${TOP}${entry.path}`, at }, data);
     }
   });
   try {
     // flush, because the user may delete the lab once it is saved
-    await pipeline(archive, createGzip({ level: 6 }), createWriteStream(part, { flush: true }), { signal });
+    await pipeline(parallelGzip(archive), createWriteStream(part, { flush: true }));
+    progress.signal?.throwIfAborted();
     if (existsSync(path)) throw new ArchiveError(`${path} already exists`);
     await rename(part, path);
   } catch (error) {
@@ -164,9 +163,16 @@ export function removePartialFiles(directory: string): void {
   }
 }
 
-async function hashOf(path: string, signal: AbortSignal | undefined): Promise<string> {
+async function* chunksOf(path: string, advance: (bytes: number) => void): AsyncGenerator<Buffer> {
+  for await (const chunk of createReadStream(path, { highWaterMark: CHUNK }) as AsyncIterable<Buffer>) {
+    advance(chunk.length);
+    yield chunk;
+  }
+}
+
+async function hashOf(chunks: AsyncIterable<Buffer>): Promise<string> {
   const hash = createHash("sha256");
-  for await (const chunk of createReadStream(path, { highWaterMark: CHUNK, signal })) hash.update(chunk as Buffer);
+  for await (const chunk of chunks) hash.update(chunk);
   return hash.digest("hex");
 }
 
@@ -268,18 +274,8 @@ function checkLink({ path, target, absoluteTarget }: ListedEntry): void {
     throw new ArchiveError(`${path}: the link points outside its host`);
 }
 
-async function unpack(
-  entries: Entries,
-  manifest: Manifest,
-  directory: string,
-  { signal, onProgress }: Progress,
-): Promise<void> {
-  const total = manifest.entries.reduce((sum, { size }) => sum + size, 0);
-  let done = 0;
-  const advance = (bytes: number): void => {
-    signal?.throwIfAborted();
-    onProgress?.((done += bytes), total);
-  };
+async function unpack(entries: Entries, manifest: Manifest, directory: string, progress: Progress): Promise<void> {
+  const advance = byteCounter(manifest.entries, progress);
   const links: ListedEntry[] = [];
   for (const listed of manifest.entries) {
     advance(0);
@@ -313,11 +309,14 @@ async function unpackFile(
   const file = await open(to, "wx", 0o600);
   try {
     await file.chmod((listed.mode & 0o755) | 0o600);
+    let size = 0;
     for await (const part of data) {
       hash.update(part);
-      await file.writeFile(part);
+      writeSparse(file.fd, part, size);
+      size += part.length;
       advance(part.length);
     }
+    await file.truncate(size);
     const modified = new Date(listed.modifiedAt ?? NaN);
     if (modified.getTime() > 0) await file.utimes(new Date(), modified);
   } finally {

@@ -12,6 +12,7 @@ import {
   rmSync,
   statSync,
   symlinkSync,
+  truncateSync,
   writeFileSync,
 } from "node:fs";
 import fs from "node:fs/promises";
@@ -34,6 +35,7 @@ import {
 import { readLabFile, writeLabFile } from "./lab-file.ts";
 import { lockLab } from "./lab-lock.ts";
 import { LabCatalog } from "./catalog.ts";
+import type { Progress } from "./progress.ts";
 import { readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
@@ -408,12 +410,30 @@ describe("a saved lab", () => {
     expect(total).toBeGreaterThan(100_000);
   });
 
-  it("is not written or cloned after a cancellation", async () => {
+  it.each([0, 0.75, 1])("is not written or cloned after a cancellation at %d of its progress", async (share) => {
     const id = furnished("gift");
-    await expect(catalog.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow("aborted");
-    await expect(catalog.clone(id, "copy", AbortSignal.abort())).rejects.toThrow("aborted");
+    const canceling = (): Progress => {
+      const abort = new AbortController();
+      return { signal: abort.signal, onProgress: (done, total) => void (done >= share * total && abort.abort()) };
+    };
+    await expect(catalog.save(id, join(base, "gift.qlab"), undefined, canceling())).rejects.toThrow("aborted");
+    await expect(catalog.clone(id, "copy", canceling())).rejects.toThrow("aborted");
     expect([readdirSync(base), readdirSync(catalog.directory)]).toEqual([["labs"], ["gift"]]);
   });
+
+  it.runIf(process.platform === "linux")(
+    "takes no disk space for the unused part of a WAL, nor does a clone",
+    async () => {
+      const id = furnished("gift");
+      const walOf = (lab: string): string => join(catalog.directoryOf(lab), "hosts/m1/var/lib/etcd/member/wal/0.wal");
+      truncateSync(walOf(id), 16_000_000);
+      const { path } = await catalog.save(id);
+      for (const copy of [(await catalog.import(path, "imported")).id, await catalog.clone(id, "copy")]) {
+        expect(readFileSync(walOf(copy)).equals(readFileSync(walOf(id)))).toBe(true);
+        expect(statSync(walOf(copy)).blocks * 512).toBeLessThan(1_000_000);
+      }
+    },
+  );
 
   it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])(
     "is restored with a file named %s, and a link to it",

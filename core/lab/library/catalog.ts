@@ -20,15 +20,9 @@ import {
 } from "../../contract/labs/state.ts";
 import { hasLab, type LabFile, LabDirectoryError, readLabFile, shapeOf, writeLabFile } from "./lab-file.ts";
 import { isOpen, lockLab, wasLocked } from "./lab-lock.ts";
-import {
-  ARCHIVE_EXTENSION,
-  ArchiveError,
-  openArchive,
-  type Progress,
-  saveArchive,
-  removePartialFiles,
-} from "./archive.ts";
+import { ARCHIVE_EXTENSION, ArchiveError, openArchive, saveArchive, removePartialFiles } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
+import type { Progress } from "./progress.ts";
 import { repairLinks } from "./host-links.ts";
 import { settleHistory } from "../history/settle.ts";
 import { checkSideFiles } from "../side-files.ts";
@@ -235,7 +229,7 @@ export class LabCatalog {
    * Copies a lab that is not open.
    * @throws CommandError "lab-running" if it is open
    */
-  async clone(id: string, name: string, signal?: AbortSignal): Promise<string> {
+  async clone(id: string, name: string, progress?: Progress): Promise<string> {
     this.checkName(name);
     const source = this.directoryOf(id);
     const unlock = lock(source);
@@ -243,7 +237,7 @@ export class LabCatalog {
       const file = readFile(source, id);
       await settleHistory(source, file);
       return await this.fill(async (made) => {
-        await copyLab(source, made, signal);
+        await copyLab(source, made, progress);
         const { usedAt: _, ...rest } = file;
         writeLabFile(made, { ...rest, name, createdAt: this.options.now(), copied: true });
         return name;
@@ -300,7 +294,7 @@ export class LabCatalog {
     id: string,
     path?: string,
     ending = ARCHIVE_EXTENSION,
-    signal?: AbortSignal,
+    progress?: Progress,
   ): Promise<{ readonly path: string; readonly bytes: number }> {
     const directory = this.directoryOf(id);
     const unlock = lock(directory);
@@ -313,7 +307,7 @@ export class LabCatalog {
         directory,
         target,
         { file, savedAt: this.options.now(), program: this.options.version },
-        signal,
+        progress,
       );
       return { path: target, bytes };
     } catch (error) {

@@ -7,6 +7,8 @@ import { shownName, storedPath } from "../../base/platform/node/file-names.ts";
 import { ORIGINALS } from "../faults/undo-records.ts";
 import { portableTarget, storedTarget } from "./host-links.ts";
 import { isLockFile } from "./lab-lock.ts";
+import { byteCounter, type Progress } from "./progress.ts";
+import { copySparse } from "./sparse-files.ts";
 
 export interface TreeEntry {
   /** relative to the lab's directory, with forward slashes */
@@ -93,19 +95,26 @@ export async function makeDirectoryWithMode(path: string, mode: number): Promise
   await chmod(path, (mode & 0o755) | 0o700);
 }
 
-/** Uses copy-on-write if the file system supports it. */
-const cloneFile = (from: string, to: string): Promise<void> =>
-  copyFile(from, to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+/** A WAL file is smaller, and a larger file would hold up the event loop. */
+const SPARSE_BYTES_MAX = 128 * 1024 * 1024;
+
+/** Uses copy-on-write if the file system supports it. Without that, `copyFile` would fill a file's holes. */
+async function cloneFile(from: string, to: string): Promise<void> {
+  const { size, blocks } = await lstat(from);
+  if (size <= SPARSE_BYTES_MAX && blocks * 512 < size / 2) copySparse(from, to);
+  else await copyFile(from, to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+}
 
 /** @param target an empty directory */
 export async function copyLab(
   source: string,
   target: string,
-  signal?: AbortSignal,
+  progress: Progress = {},
   copy: (from: string, to: string) => Promise<void> | void = cloneFile,
 ): Promise<void> {
-  for await (const entry of walkLab(source)) {
-    signal?.throwIfAborted();
+  const entries = await Array.fromAsync(walkLab(source));
+  const advance = byteCounter(entries, progress);
+  for (const entry of entries) {
     const to = storedPath(target, entry.path);
     if (entry.kind === "folder") await makeDirectoryWithMode(to, entry.mode);
     else if (entry.kind === "link") symlinkSync(storedTarget(target, entry.path, entry.target), to);
@@ -113,6 +122,7 @@ export async function copyLab(
       await copy(storedPath(source, entry.path), to);
       await utimes(to, new Date(), new Date(entry.modifiedAt));
     }
+    advance(entry.size);
   }
 }
 

@@ -9,12 +9,15 @@ import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
 import { type CommandName, type CommandsOf, isServedBy } from "../../contract/commands.ts";
 import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording/file.ts";
+import type { Progress } from "../../contract/recording/range.ts";
 import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
 
 /** @throws RecordingError, InputError */
-export async function openRecordingFile(path: string): Promise<RecordingBackend> {
-  return new RecordingBackend(await openRecording(new Uint8Array(readInputFile(path, FILE_BYTES_MAX)), basename(path)));
+export async function openRecordingFile(path: string, onProgress?: Progress): Promise<RecordingBackend> {
+  return new RecordingBackend(
+    await openRecording(new Uint8Array(readInputFile(path, FILE_BYTES_MAX)), basename(path), onProgress),
+  );
 }
 
 export class RecordingBackend implements LabBackend {

@@ -3,6 +3,7 @@
  * requests that etcdctl would send, running the last phases of `kubeadm init`, and starting the load balancer and the
  * workers. An interrupted bootstrap resumes when the lab is next opened.
  */
+import { once } from "node:events";
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
@@ -62,9 +63,10 @@ export class ClusterBootstrap {
     this.waits.clear();
   }
 
-  async within(timeoutMs: number): Promise<boolean> {
-    const late = this.pause(timeoutMs).then(() => false);
-    return this.done === undefined ? false : Promise.race([this.done, late]);
+  async within(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    if (this.done === undefined || signal?.aborted === true) return false;
+    const ends = [this.pause(timeoutMs), ...(signal ? [once(signal, "abort")] : [])];
+    return Promise.race([this.done, Promise.race(ends).then(() => false)]);
   }
 
   /** Retries until it succeeds or the lab closes, because a lab may be opened without quorum. */

@@ -68,6 +68,12 @@ export function readLesson({ name, texts }: DrillFiles): { lesson: Lesson | unde
   return { lesson: problems.length === 0 ? lesson : undefined, problems };
 }
 
+/** Reads only the front matter, and ignores its errors. */
+export function readOrder({ texts }: DrillFiles): number {
+  const front = readFront(texts.get(TEXT) ?? "", () => undefined);
+  return front === undefined ? ORDER_MAX : readHead(front.fields).order;
+}
+
 function readFront(text: string, report: Report): { fields: Fields; body: string; bodyLine: number } | undefined {
   // Titles and error messages are printed to terminals.
   const control = text.split("\n").findIndex((line) => /[^\P{Cc}\t]/u.test(line));
