@@ -92,7 +92,7 @@ export class ChangeFeed {
   }
   /** Whether a subscriber shows the lab. */
   get watched(): boolean {
-    return this.listeners.values().some(({ isHidden }) => !isHidden);
+    return [...this.listeners.values()].some(({ isHidden }) => !isHidden);
   }
 
   snapshot(): { seq: number; state: LabState } {

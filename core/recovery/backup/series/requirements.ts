@@ -138,7 +138,8 @@ function recent({ results, takenMs }: Evidence, { now, maxAgeMs, ignored }: Job)
 
 function clusterData({ own }: Evidence, { baseline }: Job): Answer {
   const { objects, isKubernetes, clusterMarks } = own.at(-1)!.contents;
-  const has = isKubernetes ? `${plural(objects, "object")} and the ${clusterMarks[0]!}` : plural(objects, "key");
+  const uid = clusterMarks[0]!.startsWith("no ") ? "no kube-system UID" : `the ${clusterMarks[0]!}`;
+  const has = isKubernetes ? `${plural(objects, "object")} and ${uid}` : plural(objects, "key");
   const before = own.at(-2);
   const earlier = before === undefined ? baseline && baselineText(baseline) : visibleWord(before.name);
   const comparison =
