@@ -152,6 +152,26 @@ describe("the health check", () => {
   });
 
   it.each([
+    [["m1", "m2", "m3"], /^passed$/, 6],
+    [["m1", "m3"], /keeps the API server on m2 in rotation/, 4],
+    [["m1", "m2"], /keeps the API server on m3 in rotation/, 6],
+  ])("tests three API servers in two rounds, when haproxy notices %j", async (noticed, expected, steps) => {
+    const isStopped = (host: string): boolean => lab.requests.findLast((one) => one.endsWith(host)) === `stop ${host}`;
+    const logged = (): string[] => noticed.filter(isStopped).map((host) => `haproxy[7]: Server api/${host} is DOWN`);
+    const controlPlanes = ["m1", "m2", "m3"];
+    const servers = controlPlanes.map((host) => `server ${host} ${host}:6443 check\n`);
+    const inspector: Partial<ClusterInspector> = {
+      ...haproxy(() => `listen api\nbind :6443\n${servers.join("")}`),
+      hostAt: (_from, name) => name,
+      apiserverProblem: () => Promise.resolve(undefined),
+      run: () => Promise.resolve({ status: 0, err: "", out: logged().join("\n") }),
+    };
+    const lab = labOf(inspector, undefined, { controlPlanes });
+    expect(await only("load-balancer", lab)).toMatch(expected);
+    expect(lab.requests).toEqual(["stop m1", "stop m2", "start m1", "start m2", "stop m3", "start m3"].slice(0, steps));
+  });
+
+  it.each([
     ["check", /^passed$/, 4],
     ["", /^haproxy on m2 keeps the API server on m1 in rotation/, 2],
   ])(

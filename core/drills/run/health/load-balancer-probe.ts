@@ -1,4 +1,4 @@
-/** The part of the health check that stops each API server behind the load balancers in turn, and starts it again. */
+/** The part of the health check that stops each API server behind the load balancers, and starts it again. */
 import type { Server } from "../../../userland/tools/haproxy/configuration.ts";
 import { runningBackend } from "../../checks/kinds/load-balancer.ts";
 import { processOf } from "../../checks/processes.ts";
@@ -16,54 +16,72 @@ async function isOutOfRotation({ inspector }: ProbedLab, balancer: string, serve
   return changes.at(-1)?.includes(`/${server} is DOWN`) === true;
 }
 
-async function startAgain(lab: ProbedLab, host: string): Promise<Verdict> {
-  await lab.turnApiserver(host, true);
-  return lab.until(async () => {
-    const problem = await lab.inspector.apiserverProblem(host);
-    return problem === undefined
-      ? good("")
-      : bad(`the API server on ${host} was stopped as a test, and does not start again: ${problem}`);
-  }, true);
-}
-
 interface Balancer {
   readonly host: string;
   readonly servers: readonly Server[];
 }
 
-/** @param balancers each with the entries of its backend that lead to the host */
-async function stopOnce(lab: ProbedLab, balancers: readonly Balancer[], host: string): Promise<Verdict> {
-  const without = balancers.find(({ servers }) => servers.length === 0);
-  if (without !== undefined) return bad(`haproxy on ${without.host} does not use the API server on ${host}`);
-  const becomes = (isOut: boolean, otherwise: string): Promise<Verdict> =>
+/** The entries of one haproxy's backend that lead to one API server. */
+interface Route extends Balancer {
+  readonly apiserver: string;
+}
+
+const isUnchecked = ({ servers }: Balancer): number => Number(servers.some(({ check }) => check === undefined));
+
+async function startAgain(lab: ProbedLab, hosts: readonly string[]): Promise<Verdict> {
+  await Promise.all(hosts.map((host) => lab.turnApiserver(host, true)));
+  return lab.until(async () => {
+    for (const host of hosts) {
+      const problem = await lab.inspector.apiserverProblem(host);
+      if (problem !== undefined)
+        return bad(`the API server on ${host} was stopped as a test, and does not start again: ${problem}`);
+    }
+    return good("");
+  }, true);
+}
+
+async function stopTogether(
+  lab: ProbedLab,
+  balancers: readonly Balancer[],
+  hosts: readonly string[],
+): Promise<Verdict> {
+  const routes = hosts
+    .flatMap((apiserver) =>
+      balancers.map(({ host, servers }): Route => {
+        const own = servers.filter((server) => lab.inspector.hostAt(host, server.host) === apiserver);
+        return { host, apiserver, servers: own };
+      }),
+    )
+    // the reason must name a balancer without a health check, and not another one that was given no time
+    .toSorted((a, b) => isUnchecked(b) - isUnchecked(a));
+  const without = routes.find(({ servers }) => servers.length === 0);
+  if (without !== undefined)
+    return bad(`haproxy on ${without.host} does not use the API server on ${without.apiserver}`);
+  const becomes = (isOut: boolean, otherwise: (apiserver: string) => string): Promise<Verdict> =>
     lab.until(
       async () => {
-        for (const balancer of balancers) {
-          const states = await Promise.all(
-            balancer.servers.map(({ name }) => isOutOfRotation(lab, balancer.host, name)),
-          );
-          if (states.every(Boolean) !== isOut) return bad(`haproxy on ${balancer.host} ${otherwise}`);
+        for (const { host, servers, apiserver } of routes) {
+          const states = await Promise.all(servers.map(({ name }) => isOutOfRotation(lab, host, name)));
+          if (states.every(Boolean) !== isOut) return bad(`haproxy on ${host} ${otherwise(apiserver)}`);
         }
         return good("");
       },
       // without a health check, there is nothing to wait for
-      balancers.every(({ servers }) => servers.every(({ check }) => check !== undefined)),
+      !routes.some(isUnchecked),
     );
-  const isUsed = (): Promise<Verdict> => becomes(false, `marks the running API server on ${host} as DOWN`);
-  const used = await isUsed();
+  const areUsed = (): Promise<Verdict> => becomes(false, (host) => `marks the running API server on ${host} as DOWN`);
+  const used = await areUsed();
   if (!used.passed) return used;
-  await lab.turnApiserver(host, false);
+  await Promise.all(hosts.map((host) => lab.turnApiserver(host, false)));
   const dropped = await becomes(
     true,
-    `keeps the API server on ${host} in rotation after it was stopped; it needs a health check`,
+    (host) => `keeps the API server on ${host} in rotation after it was stopped; it needs a health check`,
   );
-  const started = await startAgain(lab, host);
+  const started = await startAgain(lab, hosts);
   if (!dropped.passed) return dropped;
   // otherwise, stopping the next API server could leave haproxy without any
-  return started.passed ? isUsed() : started;
+  return started.passed ? areUsed() : started;
 }
-
-const isUnchecked = ({ servers }: Balancer): number => Number(servers.some(({ check }) => check === undefined));
 
 export const loadBalancer: Probe = async (lab) => {
   const { inspector, controlPlanes } = lab;
@@ -73,15 +91,10 @@ export const loadBalancer: Probe = async (lab) => {
     return backend === undefined ? [] : [{ host, servers: backend.servers }];
   });
   if (balancers.length === 0) return undefined;
-  for (const host of controlPlanes) {
-    const own = balancers
-      .map((one) => ({
-        ...one,
-        servers: one.servers.filter((server) => inspector.hostAt(one.host, server.host) === host),
-      }))
-      // the reason must name a balancer without a health check, and not another one that was given no time
-      .toSorted((a, b) => isUnchecked(b) - isUnchecked(a));
-    const verdict = await stopOnce(lab, own, host);
+  // Each round waits for several of haproxy's checks. One round is not enough: with no API server left, a check of
+  // another program that depends on the API would fail too.
+  for (const hosts of [controlPlanes.slice(0, -1), controlPlanes.slice(-1)]) {
+    const verdict = await stopTogether(lab, balancers, hosts);
     if (!verdict.passed) return verdict;
   }
   return good(`${balancers.length === 1 ? "the" : "every"} load balancer stops using an API server that was stopped`);
