@@ -81,9 +81,9 @@ export function goUnquote(literal: string): Buffer {
     const char = inner[index]!;
     if (char === '"' || char === "\n") throw new Error("invalid syntax");
     if (char !== "\\") {
-      const point = String.fromCodePoint(inner.codePointAt(index)!);
-      parts.push(Buffer.from(point));
-      index += point.length;
+      const plain = /^[^"\n\\]+/.exec(inner.slice(index))![0];
+      parts.push(Buffer.from(plain));
+      index += plain.length;
       continue;
     }
     const escape = inner[index + 1] ?? "";
