@@ -43,6 +43,7 @@ async function run(call: BackupCall): Promise<number> {
 async function examine(call: BackupCall, platform: Platform | undefined): Promise<DiagnosisReport> {
   const file = call.text("collect");
   if (file !== undefined) checkOutputFile(file, COLLECTED, (message) => new UsageError(message));
+  call.showStep("examining this host");
   const { report, collected } = await diagnoseHost({ ...call.task, platform, isOffline: call.input.has("offline") });
   if (file === undefined) return report;
   // The disk of a broken host can be full, and the report is still needed.

@@ -55,6 +55,10 @@ export class ProcessCall implements BackupCall {
     return text === undefined ? undefined : positiveInteger(option, text);
   }
 
+  showStep(step: string): void {
+    this.progress.show(step);
+  }
+
   backupOptions(): BackupOptions {
     const config = this.text("encryption-config");
     this.keys ??= {

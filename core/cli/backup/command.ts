@@ -29,6 +29,8 @@ export interface BackupCall {
   count(option: string): number | undefined;
   /** shows progress on standard error, and is canceled by Ctrl-C */
   readonly task: Required<Task>;
+  /** Shows a step that reports no progress of its own, until the next progress or output. */
+  showStep(step: string): void;
   /** The task, the keys and the prefix, for a command that opens and closes many backups. @throws BackupError */
   backupOptions(): BackupOptions;
   /**

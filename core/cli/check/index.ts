@@ -9,6 +9,7 @@ import type { CommandInput } from "../syntax/input.ts";
 import { observe, reportOf } from "../../recovery/live/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { findingsText } from "../findings.ts";
+import { withProgress } from "../progress-line.ts";
 import { readCheckArguments } from "./arguments.ts";
 
 /** @returns the exit code @throws UsageError */
@@ -17,7 +18,7 @@ export async function runCheck(input: CommandInput, signal: AbortSignal): Promis
     const args = readCheckArguments(input, process.env);
     for (const file of args.tls ? [args.tls.trustedCaFile, args.tls.certFile, args.tls.keyFile] : []) checkSize(file);
     const user = args.user && { name: args.user.name, password: args.user.password ?? (await askPassword(signal)) };
-    const report = reportOf(await observe({ ...args, user, signal }), args.platform);
+    const report = reportOf(await withProgress("Checking", () => observe({ ...args, user, signal })), args.platform);
     process.stdout.write(args.json ? `${plainJson(report)}\n` : findingsText(report));
     return report.available && !report.findings.some(args.fails) ? 0 : 1;
   } catch (error) {
