@@ -17,6 +17,8 @@ export interface Command {
   readonly args: readonly string[];
   /** default: quorum-lab */
   readonly program?: string;
+  /** further variables */
+  readonly env?: NodeJS.ProcessEnv;
   /** default: 0 */
   readonly exitCode?: number;
   /** Without it, the output is discarded. */
@@ -43,7 +45,14 @@ export class Stopwatch {
     const reporter = join(directory, "peak-memory.cjs");
     writeFileSync(reporter, MEMORY_REPORTER);
     const NODE_OPTIONS = `--require ${JSON.stringify(reporter)}`;
-    this.env = { ...process.env, ETCDCTL_API: "3", XDG_DATA_HOME: directory, LC_NUMERIC: "C", NODE_OPTIONS };
+    this.env = {
+      ...process.env,
+      ETCDCTL_API: "3",
+      XDG_DATA_HOME: directory,
+      LC_NUMERIC: "C",
+      QUORUM_LAB_KUBECTL: "own",
+      NODE_OPTIONS,
+    };
   }
 
   async measure(name: string, command: Command): Promise<Timing> {
@@ -57,8 +66,9 @@ export class Stopwatch {
   /** @throws Error if the command has another result than expected */
   async time(command: Command): Promise<Timing> {
     const { program = builtProgram("quorum-lab"), args, exitCode = 0, prints } = command;
+    const env = { ...this.env, ...command.env };
     const output = prints === undefined ? devNull : join(this.directory, "output.txt");
-    const { code, stderr } = await runUntilExit("bash", ["-c", TIMED, output, program, ...args], { env: this.env });
+    const { code, stderr } = await runUntilExit("bash", ["-c", TIMED, output, program, ...args], { env });
     const stdout = readFileSync(output, "utf8");
     if (code !== exitCode || prints?.test(stdout) === false)
       throw new Error(`${args.join(" ")}: unexpected result, with exit code ${code}\n${stdout}${stderr}`);

@@ -1,11 +1,14 @@
 /** The library's commands on a small and a large lab, and the commands that list a lab's contents. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { isAbsolute, join } from "node:path";
+import { realKubectl, realKubectls } from "../../kube/real-kubectl.ts";
 import type { Stopwatch } from "../stopwatch.ts";
 import { times, Varied } from "./varied.ts";
 
 const KEYS = [10_000, 100_000];
 const PODS = [200, 2000];
+/** "" selects the kubectl in PATH. */
+const REAL_KUBECTL = isAbsolute(realKubectl.program) ? realKubectl.program : "";
 const PUTS_A_TRANSACTION = 125;
 
 /** The directory of a new lab. */
@@ -23,27 +26,36 @@ const library = ({ directory }: Stopwatch, ...args: string[]): string[] => [
   join(directory, "labs"),
 ];
 
-/** Runs a command for each input, and then the commands that are timed. Each is noted with the median of three runs. */
-async function fillAndTime(
+/** Runs a command for each input, as soon as `ready` succeeds. */
+async function fill(watch: Stopwatch, lab: string, ready: string, command: string, inputs: string[]): Promise<void> {
+  const directory = join(lab, "hosts/m1/root/inputs");
+  mkdirSync(directory);
+  for (const [at, input] of inputs.entries()) writeFileSync(join(directory, String(at)), input);
+  const script = `until ${ready}; do sleep 1; done; for input in /root/inputs/*; do ${command} < $input || exit; done`;
+  await watch.time({ args: ["sh", "--lab", lab, "-c", script] });
+  rmSync(directory, { recursive: true });
+}
+
+/** Times each line three times. @param kubectl a real kubectl, which the lab then runs as the reference */
+async function timeLines(
   watch: Stopwatch,
   lab: string,
-  fill: { readonly command: string; readonly inputs: readonly string[]; readonly size: string },
-  timed: readonly string[],
+  size: string,
+  lines: readonly string[],
+  kubectl?: string,
 ): Promise<void> {
-  const inputs = join(lab, "hosts/m1/root/inputs");
-  mkdirSync(inputs);
-  for (const [at, input] of fill.inputs.entries()) writeFileSync(join(inputs, String(at)), input);
-  const lines = timed.flatMap((line) => times(3, () => line));
-  const script = [
-    `until ${fill.command} < /root/inputs/0 > /dev/null; do sleep 1; done; rm /root/inputs/0`,
-    `for input in /root/inputs/*; do ${fill.command} < $input > /dev/null || exit; done`,
-    "TIMEFORMAT=%3R",
-    ...lines.map((line) => `{ time ${line} > /dev/null || exit; } 2>&1`),
-  ];
-  const { stdout } = await watch.time({ args: ["sh", "--lab", lab, "-c", script.join("\n")], prints: /\d/ });
-  rmSync(inputs, { recursive: true });
-  for (const [at, seconds] of stdout.match(/^\d+\.\d+$/gm)!.entries())
-    watch.figures.note(false, `${lines[at]} in a lab, ${fill.size}`, "ms", "lower", Number(seconds) * 1000);
+  const script = lines.map(
+    (line) => `until ${line} > /dev/null; do sleep 1; done; for n in 1 2 3; do time ${line} > /dev/null || exit; done`,
+  );
+  const { stdout } = await watch.time({
+    args: ["sh", "--lab", lab, "-c", `TIMEFORMAT=%3R; { ${script.join("; ")}; } 2>&1`],
+    prints: /\d/,
+    ...(kubectl !== undefined && { env: { QUORUM_LAB_KUBECTL: kubectl } }),
+  });
+  for (const [at, seconds] of stdout.match(/^\d+\.\d+$/gm)!.entries()) {
+    const name = `${lines[Math.floor(at / 3)]} in a lab, ${size}`;
+    watch.figures.note(kubectl !== undefined, name, "ms", "lower", Number(seconds) * 1000);
+  }
 }
 
 async function timeLibrary(watch: Stopwatch, lab: string, size: string): Promise<void> {
@@ -63,8 +75,8 @@ export async function labs(watch: Stopwatch): Promise<void> {
     const count = (keys - (KEYS[at - 1] ?? 0)) / PUTS_A_TRANSACTION;
     const inputs = times(count, () => `\n${times(PUTS_A_TRANSACTION, put).join("")}\n\n`);
     const size = `${keys.toLocaleString("en")} keys`;
-    const timed = ["etcdctl get / --prefix", "etcdctl get / --prefix -w json"];
-    await fillAndTime(watch, lab, { command: "etcdctl txn", inputs, size }, timed);
+    await fill(watch, lab, "etcdctl endpoint health", "etcdctl txn", inputs);
+    await timeLines(watch, lab, size, ["etcdctl get / --prefix", "etcdctl get / --prefix -w json"]);
     await timeLibrary(watch, lab, size);
   }
 }
@@ -90,8 +102,9 @@ export async function kubernetes(watch: Stopwatch): Promise<void> {
     const list = (): object => ({ apiVersion: "v1", kind: "List", items: times(100, () => podOf(varied)) });
     const inputs = times((pods - (PODS[at - 1] ?? 0)) / 100, () => JSON.stringify(list()));
     const size = `${pods.toLocaleString("en")} pods`;
-    const timed = ["kubectl get pods -A", "kubectl get pods -A -o yaml", "quorum-lab diagnose"];
-    await fillAndTime(watch, lab, { command: "kubectl apply -f -", inputs, size }, timed);
-    await timeLibrary(watch, lab, size);
+    const lists = ["kubectl get pods -A", "kubectl get pods -A -o yaml"];
+    await fill(watch, lab, "kubectl get serviceaccount default", "kubectl create -f -", inputs);
+    await timeLines(watch, lab, size, [...lists, "quorum-lab diagnose"]);
+    if (realKubectls.length > 0) await timeLines(watch, lab, size, lists, REAL_KUBECTL);
   }
 }
