@@ -6,6 +6,7 @@ import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, type } from "node:os";
 import { parseArgs } from "node:util";
 import { backups } from "./backups.ts";
+import { clicks } from "./clicks/index.ts";
 import { coldPuts } from "./cold.ts";
 import { commands } from "./commands/index.ts";
 import { drillStarts } from "./drill.ts";
@@ -34,6 +35,7 @@ const { values } = parseArgs({
     pods: { type: "string" },
     minutes: { type: "string", default: "120" },
     commands: { type: "string" },
+    clicks: { type: "string" },
     megabytes: { type: "string", default: "100,1000" },
   },
 });
@@ -86,6 +88,9 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   },
   idle: async () => {
     if (hasChromium) await idleFigures(figures, plan.rounds);
+  },
+  clicks: async () => {
+    if (hasChromium) await clicks(figures, values.clicks);
   },
   "long-runs": () => longRuns(figures, Number(values.minutes)),
 };

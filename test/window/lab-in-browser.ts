@@ -11,12 +11,12 @@ export const WINDOW_SIZE = { width: 1280, height: 800 };
 
 /**
  * @param options of `quorum-lab lab create`
- * @param use gets the page, and a temporary directory
+ * @param use gets the page, a temporary directory, and the lab process
  */
 export async function withLabInBrowser(
   name: string,
   options: readonly string[],
-  use: (page: Page, directory: string) => Promise<void>,
+  use: (page: Page, directory: string, lab: ReturnType<typeof start>) => Promise<void>,
 ): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
   const env = { ...process.env, XDG_DATA_HOME: join(directory, "data") };
@@ -30,7 +30,7 @@ export async function withLabInBrowser(
     page.setDefaultTimeout(60_000);
     await page.goto(await address);
     await page.getByTestId("welcome-close").click();
-    await use(page, directory);
+    await use(page, directory, lab);
   } finally {
     await browser.close();
     await lab.stop("SIGINT");
