@@ -219,6 +219,11 @@ export class Cluster {
     return this.mirrors.get(plural)!.ownedBy(owner);
   }
 
+  /** @param node "" for the pods that have no node @returns the same list until one of its pods changes */
+  podsOn(node: string): readonly KubeObject[] {
+    return this.mirrors.get("pods")!.onNode(node);
+  }
+
   labelled(plural: CachedResource, namespace: string, labels: Labels): KubeObject[] {
     return this.mirrors.get(plural)!.labelled(namespace, labels);
   }

@@ -46,3 +46,15 @@ it("returns the latest version of each object in insertion order", () => {
   expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a");
   expect(names(mirror.all())).toBe("a b");
 });
+
+it("keeps the list of a node's pods until one of those pods changes", () => {
+  const on = (nodeName: string, name: string): KubeObject => ({ ...pod(name, {}), spec: { nodeName } });
+  const mirror = mirrorOf(on("m1", "a"), on("m2", "b"), pod("c", {}));
+  const [first, second] = [mirror.onNode("m1"), mirror.onNode("m2")];
+  expect([first, second, mirror.onNode("")].map(names)).toEqual(["a", "b", "c"]);
+  mirror.set(on("m2", "c"));
+  expect(mirror.onNode("m1")).toBe(first);
+  expect([mirror.onNode("m2"), mirror.onNode("")].map(names)).toEqual(["b c", ""]);
+  mirror.delete(pod("a", {}));
+  expect(mirror.onNode("m1")).toEqual([]);
+});

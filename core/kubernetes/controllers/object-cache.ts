@@ -1,5 +1,6 @@
-/** A watch-fed cache of one resource, indexed by name, controller and labels, like an informer's store. Pure. */
+/** A watch-fed cache of one resource, indexed by name, controller, labels and node, like an informer's store. Pure. */
 import type { KubeObject } from "../schema/index.ts";
+import { textAt } from "../server/objects/kube-object.ts";
 
 export type Labels = Readonly<Record<string, string>>;
 
@@ -7,9 +8,11 @@ const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ""}
 const labelTerms = (namespace: string, labels: Labels): string[] =>
   Object.entries(labels).map(([name, value]) => `${namespace}/${name}=${value}`);
 
-/** An object's index keys: its controller's UID, its namespace, and each label within that namespace. */
-function termsOf({ metadata: { namespace = "", labels = {}, ownerReferences = [] } }: KubeObject): string[] {
+/** An object's index keys: its controller's UID, its namespace, each label within that namespace, and a pod's node. */
+function termsOf(object: KubeObject): string[] {
+  const { namespace = "", labels = {}, ownerReferences = [] } = object.metadata;
   return [
+    ...(object.kind === "Pod" ? [`node ${textAt(object, "spec.nodeName")}`] : []),
     ...ownerReferences.filter(({ controller }) => controller === true).map(({ uid }) => `uid ${uid}`),
     `${namespace}/`,
     ...labelTerms(namespace, labels),
@@ -19,6 +22,8 @@ function termsOf({ metadata: { namespace = "", labels = {}, ownerReferences = []
 export class ObjectCache {
   private readonly objects = new Map<string, KubeObject>();
   private readonly byTerm = new Map<string, Map<string, KubeObject>>();
+  /** the lists of `onNode`, by term */
+  private readonly lists = new Map<string, readonly KubeObject[]>();
 
   all(): KubeObject[] {
     return [...this.objects.values()];
@@ -30,6 +35,13 @@ export class ObjectCache {
 
   ownedBy(owner: KubeObject): KubeObject[] {
     return this.found(`uid ${owner.metadata.uid ?? ""}`);
+  }
+
+  /** @param name "" for the pods that have no node @returns the same list until one of its pods changes */
+  onNode(name: string): readonly KubeObject[] {
+    const term = `node ${name}`;
+    if (!this.lists.has(term)) this.lists.set(term, this.found(term));
+    return this.lists.get(term)!;
   }
 
   /** The objects in a namespace that have all these labels. */
@@ -46,8 +58,10 @@ export class ObjectCache {
     // the object keeps its position under unchanged index keys
     this.unlist(key, terms);
     this.objects.set(key, object);
-    for (const term of terms)
+    for (const term of terms) {
+      this.lists.delete(term);
       this.byTerm.set(term, (this.byTerm.get(term) ?? new Map<string, KubeObject>()).set(key, object));
+    }
   }
 
   delete(object: KubeObject): void {
@@ -62,6 +76,7 @@ export class ObjectCache {
   private unlist(key: string, but: readonly string[]): void {
     const before = this.objects.get(key);
     for (const term of before === undefined ? [] : termsOf(before)) {
+      this.lists.delete(term);
       const listed = this.byTerm.get(term);
       if (!but.includes(term) && listed?.delete(key) === true && listed.size === 0) this.byTerm.delete(term);
     }

@@ -5,9 +5,10 @@
 import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { NodeVerdict } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { numberAt, textAt } from "../../server/objects/kube-object.ts";
+import { textAt } from "../../server/objects/kube-object.ts";
 import { isMirror } from "../../server/registry/strategies.ts";
 import { filterFailure, type NodeInfo, type Volumes } from "./fit.ts";
+import { lowestPriority, priorityOf } from "./node-load.ts";
 import { byScore, score } from "./score.ts";
 
 /** `verdicts`: the best node first, and the rejected nodes last */
@@ -15,8 +16,6 @@ export type Decision = { readonly verdicts: readonly NodeVerdict[] } & (
   | { readonly node: string }
   | { readonly why: string; readonly victims?: readonly KubeObject[] }
 );
-
-export const priorityOf = (pod: KubeObject): number => numberAt(pod, "spec.priority", 0);
 
 /** "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable." */
 function tally(nodes: number, reasons: readonly string[]): string {
@@ -95,7 +94,7 @@ function roomOn(
       release,
     )?.reasons;
   };
-  let victims = place.pods
+  let victims = (lowestPriority(place.pods) < priorityOf(pod) ? place.pods : [])
     .filter((one) => priorityOf(one) < priorityOf(pod) && !isMirror(one))
     .sort((a, b) => priorityOf(b) - priorityOf(a));
   const reasons = victims.length === 0 ? ["No preemption victims found for incoming pod"] : without(victims);

@@ -5,11 +5,12 @@
 import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { NodeRejection } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { amountIn, amountText, containersOf, podAmount, sum, ZERO_QUANTITY } from "../../server/objects/amounts.ts";
+import { amountIn, amountText, containersOf, ZERO_QUANTITY } from "../../server/objects/amounts.ts";
 import { needsTakenPort } from "../../server/objects/host-ports.ts";
 import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../server/objects/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
+import { requestOf, requestsOf, withAntiAffinity } from "./node-load.ts";
 
 /** A node with the pods that are bound to it or about to be. */
 export interface NodeInfo {
@@ -95,8 +96,8 @@ function lacks(pod: KubeObject, { node, pods }: NodeInfo): Pick<NodeRejection, "
   const has = at(node, "status.allocatable");
   const asked = containersOf(pod).flatMap((one) => Object.keys((at(one, "resources.requests") ?? {}) as JsonMap));
   const short = [...new Set(asked)].flatMap((name) => {
-    const [own, all] = [podAmount(pod, "requests", name), amountIn(has, name)];
-    const taken = sum(pods.map((one) => podAmount(one, "requests", name)));
+    const [own, all] = [requestOf(pod, name), amountIn(has, name)];
+    const taken = requestsOf(pods, name);
     if (own.nanos === 0n || own.nanos + taken.nanos <= (all?.nanos ?? 0n)) return [];
     const text = (amount = ZERO_QUANTITY): string =>
       name === "cpu" ? `${amount.nanos / 1_000_000n}m` : amountText(amount);
@@ -149,7 +150,7 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
         domainOf(term, node) === domainOf(term, place.node) &&
         isAbout(term, other, pod),
     );
-  return all.some((place) => place.pods.some((other) => repels(place, other)))
+  return all.some((place) => withAntiAffinity(place.pods).some((other) => repels(place, other)))
     ? crowded("InterPodAffinity", "node(s) didn't satisfy existing pods anti-affinity rules")
     : undefined;
 }

@@ -2,7 +2,8 @@
 import type { SchedulingFact } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { textAt } from "../../server/objects/kube-object.ts";
-import { type Decision, priorityOf } from "./decision.ts";
+import type { Decision } from "./decision.ts";
+import { priorityOf } from "./node-load.ts";
 import { difference } from "./score.ts";
 
 const NODES_MAX = 50;

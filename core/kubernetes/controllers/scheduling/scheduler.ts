@@ -4,10 +4,11 @@ import { bound } from "../../server/registry/binding.ts";
 import { conditionOf, withStatusCondition } from "../../server/objects/conditions.ts";
 import { listAt, textAt } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
-import { isPodTerminal, isActive } from "../pods.ts";
+import { isActive } from "../pods.ts";
 import { claimsOf, NO_PROVISIONER, volumeFor } from "../volumes.ts";
-import { decide, type Decision, priorityOf } from "./decision.ts";
+import { decide, type Decision } from "./decision.ts";
 import type { NodeInfo, Volumes } from "./fit.ts";
+import { priorityOf, unfinished } from "./node-load.ts";
 import { reportOf } from "./report.ts";
 
 const NAME = "default-scheduler";
@@ -21,18 +22,23 @@ export const SCHEDULED = {
   storageclasses: {},
 } as const;
 
+const STORAGE = ["persistentvolumeclaims", "persistentvolumes", "storageclasses"] as const;
+
 /** All inputs to the scheduling decision for a pending pod. */
 interface Situation {
   readonly places: readonly NodeInfo[];
   /** as the caches hold them: a change creates a new object */
-  readonly objects: readonly KubeObject[];
+  readonly storage: readonly KubeObject[];
 }
 
-export class Scheduler {
-  /** nodes by pod UID, for bindings that the cache does not show yet */
-  private readonly assumed = new Map<string, string>();
+const areSame = (a: readonly object[], b: readonly object[]): boolean =>
+  a.length === b.length && a.every((one, index) => one === b[index]);
 
-  private situation: Situation = { places: [], objects: [] };
+export class Scheduler {
+  /** by pod UID, the bindings that the cache does not show yet */
+  private readonly assumed = new Map<string, { readonly pod: KubeObject; readonly node: string }>();
+
+  private situation: Situation = { places: [], storage: [] };
   /** unschedulable pods are retried when they or the cluster state change */
   private readonly turnedAway = new WeakMap<KubeObject, Situation>();
 
@@ -44,9 +50,9 @@ export class Scheduler {
   /** @returns ms until the next periodic sync */
   async sync(): Promise<number> {
     const { cluster, assumed } = this;
-    const unbound = cluster.all("pods").filter((pod) => textAt(pod, "spec.nodeName") === "");
+    const unbound = cluster.podsOn("");
     const uids = new Set(unbound.map(({ metadata }) => metadata.uid));
-    for (const known of [assumed, this.reported]) for (const uid of known.keys()) if (!uids.has(uid)) known.delete(uid);
+    for (const uid of this.reported.keys()) if (!uids.has(uid)) this.reported.delete(uid);
     const waiting = unbound.filter(
       (pod) =>
         isActive(pod) &&
@@ -77,27 +83,26 @@ export class Scheduler {
     return IDLE_MS;
   }
 
+  /** A node that has not changed keeps its `NodeInfo`, and with it the sums of its pods. */
   private lookAround(): void {
-    const { cluster, assumed } = this;
-    const nodeOf = (pod: KubeObject): string | undefined =>
-      textAt(pod, "spec.nodeName") || assumed.get(pod.metadata.uid!);
-    const [nodes, pods] = [
-      cluster.all("nodes"),
-      cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !isPodTerminal(pod)),
-    ];
-    const objects = [
-      ...nodes,
-      ...pods,
-      ...cluster.all("persistentvolumeclaims"),
-      ...cluster.all("persistentvolumes"),
-      ...cluster.all("storageclasses"),
-    ];
-    const before = this.situation.objects;
-    if (objects.length === before.length && objects.every((one, index) => one === before[index])) return;
-    this.situation = {
-      objects,
-      places: nodes.map((node) => ({ node, pods: pods.filter((pod) => nodeOf(pod) === node.metadata.name) })),
-    };
+    const { cluster, assumed, situation } = this;
+    const before = new Map(situation.places.map((place) => [place.node, place]));
+    const coming = new Map<string, KubeObject[]>();
+    for (const [uid, { node, pod }] of assumed) {
+      const { namespace = "", name = "" } = pod.metadata;
+      const cached = cluster.get("pods", namespace, name);
+      if (cached?.metadata.uid !== uid || textAt(cached, "spec.nodeName") !== "") assumed.delete(uid);
+      else coming.set(node, [...(coming.get(node) ?? []), cached]);
+    }
+    const places = cluster.all("nodes").map((node) => {
+      const name = node.metadata.name!;
+      const pods = [...unfinished(cluster.podsOn(name)), ...(coming.get(name) ?? [])];
+      const known = before.get(node);
+      return known !== undefined && areSame(known.pods, pods) ? known : { node, pods };
+    });
+    const storage = STORAGE.flatMap((plural) => cluster.all(plural));
+    if (!areSame(places, situation.places) || !areSame(storage, situation.storage))
+      this.situation = { places, storage };
   }
 
   private report(pod: KubeObject, decision: Decision): void {
@@ -115,7 +120,7 @@ export class Scheduler {
       (await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, node, cluster.now()))) !==
       undefined
     ) {
-      this.assumed.set(pod.metadata.uid!, node);
+      this.assumed.set(pod.metadata.uid!, { pod, node });
       this.report(pod, decision);
       await cluster.report(
         pod,

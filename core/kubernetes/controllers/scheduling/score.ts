@@ -4,9 +4,10 @@
  */
 import type { NodeScore, Unrequested } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { amountIn, podAmount } from "../../server/objects/amounts.ts";
+import { amountIn } from "../../server/objects/amounts.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt } from "../../server/objects/kube-object.ts";
 import { holdsOn, neighbours, type NodeInfo, untolerated } from "./fit.ts";
+import { countOwnedBy, requestOf, requestsOf, silentAmong, silentIn } from "./node-load.ts";
 
 const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 /** In billionths: what kube-scheduler assumes, for scoring only, of a container without a request (100m and 200Mi). */
@@ -23,13 +24,8 @@ function unrequestedWith(pod: KubeObject, { node, pods }: NodeInfo): Unrequested
   const shares = Object.entries(ASSUMED).flatMap(([name, assumed]) => {
     const allocatable = amountIn(at(node, "status.allocatable"), name)?.nanos ?? 0n;
     if (allocatable === 0n) return [];
-    let free = allocatable;
-    for (const one of [pod, ...pods]) {
-      const silent = listAt(one, "spec.containers").filter(
-        (each) => at(each, `resources.requests.${name}`) === undefined,
-      );
-      free -= podAmount(one, "requests", name).nanos + BigInt(silent.length) * assumed;
-    }
+    const silent = BigInt(silentIn(pod, name) + silentAmong(pods, name));
+    const free = allocatable - requestOf(pod, name).nanos - requestsOf(pods, name).nanos - silent * assumed;
     return [[name, Math.max(0, Number((free * 100n) / allocatable))] as const];
   });
   return Object.fromEntries(shares);
@@ -63,8 +59,7 @@ export function score(
     (total, rule) => total + neighbours(rule, pod, node, all),
     0,
   );
-  const alike =
-    spread + pods.filter((other) => owner !== undefined && other.metadata.ownerReferences?.[0]?.uid === owner).length;
+  const alike = spread + (owner === undefined ? 0 : countOwnedBy(pods, owner));
   const unrequested = unrequestedWith(pod, place);
   return { score: { preference, alike, free: freePercent(unrequested), pods: pods.length }, unrequested };
 }
