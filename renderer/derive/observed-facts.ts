@@ -49,7 +49,7 @@ function podFactsOf(state: LabState): PodFacts | null {
   const { stored, running } = withUnlisted({ stored: listed, running: onHosts });
   // Without nodes, the lab has not been able to read etcd yet.
   if (stored.nodes.length === 0 || stored.isPartial === true)
-    return { running: onHosts.length, gone: null, goneFrom: [], stuck: null, wanted: null };
+    return { running: running.length, gone: null, goneFrom: [], stuck: null, wanted: null };
   const uids = new Set(running.map(({ uid }) => uid));
   const synced = new Set(
     stored.nodes.flatMap(({ name, host, ready }) => (ready && hasWatchingKubelet(state, host) ? name : [])),
@@ -64,7 +64,7 @@ function podFactsOf(state: LabState): PodFacts | null {
   const owners = new Set(scaled.map(({ uid }) => uid));
   const replicas = scaled.reduce((sum, { owner, desired }) => sum + (owners.has(owner) ? 0 : desired), 0);
   return {
-    running: onHosts.length,
+    running: running.length,
     gone: gone.length,
     goneFrom: [...new Set(gone.map(({ node }) => node))].sort(),
     stuck: stuck.length,

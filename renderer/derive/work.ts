@@ -9,7 +9,7 @@ export interface Work {
 /** Lists the pods that the lab has only counted, without their names, so that every count includes them. */
 export function withUnlisted({ stored, running }: Work): Work {
   if (stored.unlisted === undefined) return { stored, running };
-  const [pods, runs] = [[...stored.pods], running.filter(({ isUnlisted }) => isUnlisted !== true)];
+  const [pods, runs] = [[...stored.pods], [...running]];
   for (const { pod, count, host } of stored.unlisted)
     for (let n = 0; n < count && pods.length < COUNTED_MAX; n++) {
       const uid = `${pod.uid} ${n}`;

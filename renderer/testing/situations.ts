@@ -144,10 +144,6 @@ export async function situations(now: number): Promise<Record<string, LabState>>
           { pod: pending!, count: 82, host: "" },
         ],
       },
-      running: [
-        ...large.controlPlane!.running!,
-        ...many(18, "m4").map((host, n) => ({ host, uid: `${n}`, name: `web-${n}`, isUnlisted: true as const })),
-      ],
     }),
     "a completed pod among running pods": withView(healthy, {
       ...mixed,

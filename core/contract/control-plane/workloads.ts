@@ -89,13 +89,11 @@ export const storedView = v.object({
 });
 export type StoredView = Infer<typeof storedView>;
 
-/** A pod that runs on a host, whatever etcd says of it. */
+/** A pod that runs on a host, whatever etcd says of it. A pod that `unlisted` counts has no such entry. */
 export const runningPod = v.object({
   host: v.string(),
   uid: v.string(),
   name: v.string(),
-  /** etcd has it, and it is counted in `unlisted` */
-  isUnlisted: absentOrTrue,
 });
 export type RunningPod = Infer<typeof runningPod>;
 

@@ -19,5 +19,6 @@ it("counts the pods for which the list has no room, and still names those of a s
     ["Running", "", 1],
     ["Pending", "", 100],
   ]);
-  expect([listed.running.length, listed.running.filter(({ isUnlisted }) => isUnlisted).length]).toEqual([499, 100]);
+  // The other 100 are only counted, so the state does not grow with the number of pods.
+  expect(listed.running).toEqual(running.slice(0, 399));
 });

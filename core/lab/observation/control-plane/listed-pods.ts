@@ -36,6 +36,6 @@ export function listPods(all: readonly StoredPod[], running: readonly RunningPod
   return {
     pods: all.filter(({ uid }) => !uids.has(uid)),
     unlisted: [...groups.values()],
-    running: running.map((pod) => (uids.has(pod.uid) ? { ...pod, isUnlisted: true } : pod)),
+    running: running.filter(({ uid }) => !uids.has(uid)),
   };
 }
