@@ -16,7 +16,7 @@ import { ClassError } from "./manifest.ts";
 import { materialOf, overview } from "./overview.ts";
 import { OverviewSize } from "./overview-size.ts";
 import { readResults } from "./results-file.ts";
-import { learnersOf } from "./roster.ts";
+import { type Learner, learnersOf } from "./roster.ts";
 import { outcomesOf, summarize } from "./summary.ts";
 import { Uploads } from "./uploads.ts";
 
@@ -36,7 +36,10 @@ export interface ClassServiceOptions {
 export class ClassService {
   private readonly uploads: Uploads;
   /** By their JSON, so that a file counts once however often it is dropped. */
-  private collected = new Map<string, Progress>();
+  private readonly collected = new Map<string, Progress>();
+  /** What `collected` holds, so that a further file does not need a pass over all records. */
+  private size = new OverviewSize();
+  private chars = 0;
 
   private readonly handlers: Handlers<CommandsOf<"classroom">> = {
     "class.learner": () => this.learner(),
@@ -53,6 +56,7 @@ export class ClassService {
     "class.collect": (args) => this.collect(args),
     "class.clear": () => {
       this.collected.clear();
+      [this.size, this.chars] = [new OverviewSize(), 0];
       return null;
     },
     "class.summary": (args) => this.summary(args),
@@ -91,11 +95,14 @@ export class ClassService {
 
   private async collect({ file, data }: Args<"class.collect">): Promise<Reply<"class.collect">> {
     const { records, problems } = await readResults(Buffer.from(data, "base64"), file);
-    const all = new Map([...this.collected, ...records.map((one) => [JSON.stringify(one), one] as const)]);
-    const chars = [...all.keys()].reduce((sum, text) => sum + text.length, 0);
-    if (all.size > RECORDS_MAX || chars > RECORD_BYTES_MAX || new OverviewSize().admit([...all.values()]) !== "")
+    const added = new Map(records.map((one) => [JSON.stringify(one), one]));
+    for (const text of added.keys()) if (this.collected.has(text)) added.delete(text);
+    const chars = [...added.keys()].reduce((sum, text) => sum + text.length, this.chars);
+    const isFull = this.collected.size + added.size > RECORDS_MAX || chars > RECORD_BYTES_MAX;
+    if (isFull || this.size.admit([...added.values()]) !== "")
       return { problems: [`${plainLine(file)} was not added: the overview would have too many results`] };
-    this.collected = all;
+    for (const [text, record] of added) this.collected.set(text, record);
+    this.chars = chars;
     return { problems };
   }
 
@@ -110,14 +117,17 @@ export class ClassService {
   }
 
   /** A wanted class may have no results any more, because the teacher has cleared them. */
-  private classes(wanted: string | undefined): { classes: ClassOutline[]; shown: ClassOutline | undefined } {
-    const classes = this.collected.size === 0 ? [] : classesOf(learnersOf(this.records()), this.outlines());
+  private classes(
+    learners: readonly Learner[],
+    wanted: string | undefined,
+  ): { classes: ClassOutline[]; shown: ClassOutline | undefined } {
+    const classes = this.collected.size === 0 ? [] : classesOf(learners, this.outlines());
     return { classes, shown: wanted === "" ? undefined : (classes.find(({ name }) => name === wanted) ?? classes[0]) };
   }
 
   private summary(args: Args<"class.summary">): ClassOverview {
-    const { classes, shown } = this.classes(args.class);
     const [learners, course] = [learnersOf(this.records()), this.options.lessons.orderedNames()];
+    const { classes, shown } = this.classes(learners, args.class);
     const { drills } = this.options;
     const listed = shown === undefined ? learners : learnersIn(shown, learners);
     const known = shown === undefined ? { drill: drills.names(), lesson: course } : materialOf(shown, course);
@@ -130,7 +140,7 @@ export class ClassService {
 
   private overview({ format, class: wanted }: Args<"class.overview">): DrillFile {
     const { drills, lessons } = this.options;
-    const { shown } = this.classes(wanted);
+    const { shown } = this.classes(learnersOf(this.records()), wanted);
     const text = overview(
       this.records(),
       drills.names(),

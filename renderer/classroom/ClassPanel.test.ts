@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** The Class tab: a learner's results, and the teacher's overview. */
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import type { ClassOutline, ClassView } from "../../core/contract/classroom/state.ts";
 import { resultReplies } from "../testing/drill-results.ts";
 import { etcdLab } from "../testing/lab-states.ts";
@@ -9,6 +9,7 @@ import { Ui } from "../testing/ui.ts";
 import LearnView from "../views/learn/LearnView.svelte";
 import { LearnStore } from "../views/learn/store.svelte.ts";
 import ClassPanel from "./ClassPanel.svelte";
+import { ClassroomStore } from "./store.svelte.ts";
 
 const added: ClassView = {
   ...{ name: "mine", title: "My class", description: "", packedAt: 0, exam: "AB-CD", problem: "" },
@@ -19,7 +20,7 @@ const packed: ClassOutline = {
   drills: [{ name: "intro-drill", title: "Correct a setting" }],
 };
 
-const backend = (): StoredLab =>
+const backend = (replies: ConstructorParameters<typeof StoredLab>[1] = {}): StoredLab =>
   new StoredLab(etcdLab().state, {
     ...resultReplies(),
     "class.list": () => ({ classes: [added] }),
@@ -30,6 +31,7 @@ const backend = (): StoredLab =>
       rows: [{ learner: "Ada", cells: [{ passed: false, score: "0" }] }],
       failures: [{ kind: "drill", name: "intro-drill", text: "Run `ls`", failed: 1, stillFailed: 1, attempted: 1 }],
     }),
+    ...replies,
   });
 
 afterEach(() => sessionStorage.clear());
@@ -51,6 +53,23 @@ test("the overview has the titles of a class that the teacher has not added, and
   choice.dispatchEvent(new Event("change", { bubbles: true }));
   await ui.advance();
   expect(ui.text("class-results")).toContain("Clear an alarm");
+});
+
+test("reading results shows its progress, and Cancel leaves out the remaining files", async () => {
+  const answers: (() => void)[] = [];
+  const collect = (): Promise<{ problems: [] }> =>
+    new Promise((resolve) => answers.push(() => resolve({ problems: [] })));
+  const ui = await Ui.mount(ClassPanel, backend({ "class.collect": collect }));
+  const done = ui.app.feature(ClassroomStore).collect(["a", "b", "c"].map((name) => new File(["{}"], name)));
+  await vi.waitFor(() => answers[0]!());
+  await vi.waitFor(() => expect(answers).toHaveLength(2));
+  expect(ui.text("class-overview")).toContain("Reading the results... 1 of 3");
+  await ui.click("Cancel");
+  answers[1]!();
+  await ui.advance();
+  await done;
+  expect(answers).toHaveLength(2);
+  expect(ui.text("class-overview")).toContain("Clear 1 learner");
 });
 
 test("the Learn page lists the exams, and returns to the Class tab after a reload", async () => {

@@ -18,13 +18,18 @@
   const classroom = app.feature(ClassroomStore);
   const t = classText.overview;
   const clearing = new Attempt();
-  const { overview, skipped } = $derived(classroom);
+  const { overview, skipped, collecting } = $derived(classroom);
   const learners = $derived(overview?.rows.length ?? 0);
   let adder = $state<HTMLButtonElement>();
 
   async function add(): Promise<void> {
     const files = await chooseFiles(".json,.zip,.gz");
     if (files.length > 0) await classroom.collect(files);
+  }
+
+  function cancel(): void {
+    adder?.focus();
+    classroom.stopCollecting();
   }
 
   function clear(): void {
@@ -38,12 +43,15 @@
     <button class="btn" disabled={!lab.online} data-testid="class-collect" bind:this={adder} onclick={add}>
       {t.add}
     </button>
-    {#if learners > 0 || skipped.length > 0}
+    {#if collecting !== null}
+      <button class="btn quiet" onclick={cancel}>{t.cancel}</button>
+    {:else if learners > 0 || skipped.length > 0}
       <button class="btn quiet" disabled={!lab.online} data-testid="class-clear" onclick={clear}>{t.clear}</button>
     {/if}
     <span class="muted small" role="status">
-      {classroom.collecting > 0 ? t.reading : learners > 0 ? t.learners(learners) : ""}
+      {collecting !== null ? t.reading : learners > 0 ? t.learners(learners) : ""}
     </span>
+    {#if collecting !== null}<span class="muted small">{t.of(collecting.done, collecting.all)}</span>{/if}
   {/snippet}
   {#if clearing.failure !== ""}<p class="bad" role="alert">{clearing.failure}</p>{/if}
   {#if skipped.length > 0}

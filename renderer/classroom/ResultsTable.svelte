@@ -1,5 +1,6 @@
 <!-- Who passed what: a row for each learner, and a column for each lesson, drill and exam. -->
 <script lang="ts">
+  import { SvelteSet } from "svelte/reactivity";
   import type { Overview } from "../../core/contract/classroom/state.ts";
   import Icon from "../parts/Icon.svelte";
   import { useApp } from "../state/app.svelte.ts";
@@ -10,11 +11,27 @@
   const app = useApp();
   const t = classText.overview;
   const id = $props.id();
+  /** A large class has tens of thousands of cells, so a later row gets its cells when it comes near the view. */
+  const FIRST_ROWS = 16;
+  const reached = new SvelteSet<number>();
+
+  function watchRows(frame: HTMLElement): () => void {
+    void overview.rows;
+    const observer = new IntersectionObserver(
+      (entries) => {
+        for (const { isIntersecting, target } of entries)
+          if (isIntersecting) reached.add((target as HTMLTableRowElement).sectionRowIndex);
+      },
+      { root: frame, rootMargin: "20% 0px" },
+    );
+    for (const row of frame.querySelectorAll("tbody tr")) observer.observe(row);
+    return () => observer.disconnect();
+  }
 </script>
 
 <h3><span {id}>{t.table}</span> <span class="muted small">{t.legend}</span></h3>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it must be focusable to scroll by keyboard) -->
-<div class="frame scroll" role="region" aria-labelledby={id} tabindex="0">
+<div class="frame scroll" role="region" aria-labelledby={id} tabindex="0" {@attach watchRows}>
   <table data-testid="class-results">
     <thead class="small">
       <tr>
@@ -31,7 +48,7 @@
       {#each overview.rows as { learner, cells }, row (row)}
         <tr>
           <th scope="row">{learner}</th>
-          {#each cells as cell, at (at)}
+          {#each row < FIRST_ROWS || reached.has(row) ? cells : [] as cell, at (at)}
             <td>
               {#if cell === null}
                 <span class="unseen">{t.noResult}</span>
@@ -46,6 +63,8 @@
                 </span>
               {/if}
             </td>
+          {:else}
+            <td colspan={cells.length}></td>
           {/each}
         </tr>
       {/each}

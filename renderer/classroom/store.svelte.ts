@@ -40,8 +40,10 @@ export class ClassroomStore {
   rejected = $state.raw<readonly string[]>([]);
   /** The files of results that could not be read. */
   skipped = $state.raw<readonly string[]>([]);
-  /** How many batches of results are being read. */
-  collecting = $state(0);
+  /** The files of results that are being read; null if there are none. */
+  collecting = $state<{ done: number; all: number } | null>(null);
+  #waiting: File[] = [];
+  #collection: Promise<void> = Promise.resolve();
   readonly #app: App;
   readonly #loading = new Query<void>();
   /** The class that the teacher has chosen for the overview; "" for all results. */
@@ -87,11 +89,24 @@ export class ClassroomStore {
     this.#app.feature(LearnStore).changes++;
   }
 
-  async collect(files: readonly File[]): Promise<void> {
+  /** Files that are given while others are being read join those. */
+  collect(files: readonly File[]): Promise<void> {
+    this.#waiting.push(...files);
+    if (this.collecting !== null) this.collecting.all += files.length;
+    else this.#collection = this.#collect();
+    return this.#collection;
+  }
+
+  /** Keeps the results that have been read. */
+  stopCollecting(): void {
+    this.#waiting = [];
+  }
+
+  async #collect(): Promise<void> {
     const { tooLarge, unreadable } = classText.overview;
     const skipped: string[] = [];
-    this.collecting++;
-    for (const file of files) {
+    this.collecting = { done: 0, all: this.#waiting.length };
+    for (let file = this.#waiting.shift(); file !== undefined; file = this.#waiting.shift()) {
       try {
         if (file.size > RESULTS_BYTES_MAX) skipped.push(tooLarge(file.name));
         else
@@ -101,10 +116,11 @@ export class ClassroomStore {
       } catch (error) {
         skipped.push(unreadable(file.name, messageOf(error)));
       }
+      this.collecting.done++;
+      if (this.#waiting.length === 0) await this.load();
     }
-    await this.load();
     this.skipped = skipped;
-    this.collecting--;
+    this.collecting = null;
   }
 
   choose(name: string): Promise<void> {

@@ -51,6 +51,7 @@ export const classText = {
     selfReported: "Results are self-reported. They stay here until you clear them or quit.",
     add: "Add results...",
     clear: "Clear",
+    cancel: "Cancel",
     reading: "Reading the results...",
     learners: (n: number) => plural(n, "learner"),
     tooLarge: (file: string) => `${file} is too large for a file of results`,
