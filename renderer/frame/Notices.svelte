@@ -7,8 +7,10 @@
   import { text } from "../text/index.ts";
   import { showStoredNotice } from "./notice-after-reload.ts";
 
+  /** `inReplay`: in a saved replay, which has nothing to show without its recording. */
+  const { inReplay = false }: { inReplay?: boolean } = $props();
   const app = useApp();
-  const { screen } = app;
+  const { rewind, screen } = app;
 
   onMount(() => showStoredNotice(app));
 
@@ -30,6 +32,14 @@
       <button class="btn quiet icon" aria-label={text.notices.dismiss} onclick={dismissNoWindow}>
         <Icon name="close" size={14} />
       </button>
+    </div>
+  {/if}
+  {#if rewind.opening !== null}
+    {const label = $derived(text.rewind.opening(rewind.opening.name))}
+    <div class="notice late" data-testid="opening-recording">
+      <p>{label}</p>
+      <progress aria-label={label} value={rewind.opening.share}></progress>
+      {#if !inReplay}<button class="btn quiet" onclick={() => rewind.cancelOpening()}>{text.dialog.cancel}</button>{/if}
     </div>
   {/if}
   {#each screen.notices as notice (notice.id)}
@@ -66,6 +76,21 @@
     border-radius: 8px;
     box-shadow: var(--shadow);
     font-size: var(--t-small);
+  }
+  /* A short wait needs no notice. */
+  .notice.late {
+    animation: wait 300ms;
+  }
+  @keyframes wait {
+    from,
+    to {
+      visibility: hidden;
+    }
+  }
+  progress {
+    width: 120px;
+    margin: var(--s2);
+    accent-color: var(--accent);
   }
   .notice.warning {
     padding-block: var(--s2);

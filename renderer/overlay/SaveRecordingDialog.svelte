@@ -1,6 +1,6 @@
 <!-- Saves a range of the recording to a file that can be shared: a replay for any browser, or a recording. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { onDestroy, untrack } from "svelte";
   import { NOTE_CHARS_MAX, type Omission } from "../../core/contract/recording/facts.ts";
   import { clock, span } from "../derive/format.ts";
   import { LEAD_MS } from "../derive/time-marks.ts";
@@ -47,6 +47,10 @@
   let withoutKeys = $state(holdsBackup);
   let withoutValues = $state(holdsBackup);
   let failure = $state("");
+  /** The finished share of the saving; null before it begins. */
+  let share = $state<number | null>(null);
+  const closing = new AbortController();
+  onDestroy(() => closing.abort());
   const keepsSecrets = $derived(format === "recording" && !withoutSecrets);
   const range = $derived({
     from: time.after(all.from, first * 1000),
@@ -73,16 +77,20 @@
     ];
     const { make, extension } = FORMATS[format];
     const name = fileName(rewind.facts?.lab ?? lab.present?.lab.name ?? "", range.from, extension);
+    share = 0;
     try {
-      const blob = await rewind.makeFile(keepsSecrets ? makeRecordingFileWithSecrets : make, {
-        ...range,
-        note: note.trim(),
-        leftOut,
+      const wanted = { ...range, note: note.trim(), leftOut };
+      const blob = await rewind.makeFile(keepsSecrets ? makeRecordingFileWithSecrets : make, wanted, (done, all) => {
+        closing.signal.throwIfAborted();
+        share = done / all;
       });
+      closing.signal.throwIfAborted();
       screen.notice(download(blob, name), "plain");
       onclose();
     } catch (error) {
       failure = error instanceof Error ? error.message : String(error);
+    } finally {
+      share = null;
     }
   }
 </script>
@@ -147,9 +155,9 @@
       {/each}
     </div>
     <DialogFooter oncancel={onclose}>
-      <button class="btn main" disabled={rewind.saving !== null} data-testid="recording-go">{t.save}</button>
+      <button class="btn main" disabled={share !== null} data-testid="recording-go">{t.save}</button>
       <p class="status grow small {failure === '' ? 'muted' : 'bad'}" role="status">
-        {rewind.saving === null ? failure : t.saving(rewind.saving.done, rewind.saving.all)}
+        {share === null ? failure : t.saving(share)}
       </p>
     </DialogFooter>
   </form>

@@ -65,7 +65,7 @@
   });
 
   async function open(): Promise<void> {
-    const bytes = Uint8Array.from(bytesOf(document.getElementById(RECORDING_ID)!.textContent));
+    const bytes = bytesOf(document.getElementById(RECORDING_ID)!.textContent);
     await rewind.open(new File([bytes], t.heading));
     failed = lab.past === null;
     if (!preferences.still) rewind.play();
@@ -127,7 +127,7 @@
     </div>
   </div>
 {/if}
-<Notices />
+<Notices inReplay />
 {#if screen.menu !== null}
   <section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>
 {/if}

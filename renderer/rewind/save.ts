@@ -1,6 +1,6 @@
 /** Writes a time range of a recording to a file. */
 import { writeFileParts } from "../../core/contract/recording/file.ts";
-import { type PackedRange, packRange, type WantedRange } from "../../core/contract/recording/range.ts";
+import { type PackedRange, packRange, type Progress, type WantedRange } from "../../core/contract/recording/range.ts";
 import type { KeyFacts } from "../../core/contract/recording/keys.ts";
 import { makeReplay } from "../../core/contract/replay-file/replay-file.ts";
 import { TEMPLATE_FILE } from "../../core/contract/replay-file/template.ts";
@@ -20,11 +20,14 @@ const uiSecrets = (): string[] => [location.hash.slice(1)];
 
 export const makeRecordingFile: FileMaker = async (source, wanted, onProgress) => {
   const { finder, ...range } = await packWithoutSecrets(source, { ...wanted, secrets: uiSecrets() }, onProgress);
-  return recordingFile(range, await keyParts(source, wanted, (part) => keysWithoutSecrets(part, finder)));
+  return recordingFile(range, await keyParts(source, wanted, onProgress, (part) => keysWithoutSecrets(part, finder)));
 };
 
 export const makeRecordingFileWithSecrets: FileMaker = async (source, wanted, onProgress) =>
-  recordingFile(await packRange(source, wanted, onProgress), await keyParts(source, wanted, async (part) => part));
+  recordingFile(
+    await packRange(source, wanted, onProgress),
+    await keyParts(source, wanted, onProgress, async (part) => part),
+  );
 
 async function recordingFile({ facts, segments }: PackedRange, keys: KeyParts | null): Promise<Blob> {
   const parts = await writeFileParts({ ...facts, ...(keys !== null && { keys: keys.facts }) }, segments, keys?.packed);
@@ -42,6 +45,7 @@ export const makeReplayFile: FileMaker = async (source, wanted, onProgress) => {
 async function keyParts(
   source: RecordingSource,
   { from, to, leftOut }: WantedRange,
+  onProgress: Progress,
   edit: (part: Part) => Promise<Part>,
 ): Promise<KeyParts | null> {
   if (leftOut.includes("keys")) return null;
@@ -49,6 +53,8 @@ async function keyParts(
   const packed: Part[] = [];
   let after: string | null = null;
   for (;;) {
+    // The number of parts is unknown, but the user can cancel between two parts.
+    onProgress(99, 100);
     const part = await source.readKeys({ from, to, after, values });
     if (part.facts.spans.length === 0) return null;
     packed.push(await edit(part.packed));

@@ -8,10 +8,12 @@ import {
   type OpenedRecording,
   openRecording,
   readPackedSegment,
+  readPackedTerminals,
 } from "../../core/contract/recording/file.ts";
+import { KeyChangeLog } from "../../core/contract/recording/key-change-log.ts";
 import { pack, RecordingError } from "../../core/contract/recording/pack.ts";
 import type { Progress, WantedRange } from "../../core/contract/recording/range.ts";
-import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording/state.ts";
+import type { KeyFrame, RecordingSpan, Segment, SegmentTerminals } from "../../core/contract/recording/state.ts";
 import type { Args, Reply } from "../../core/contract/commands.ts";
 import { bytesOf } from "../derive/bytes.ts";
 import type { KeyQuery, LabStore } from "../state/lab.svelte.ts";
@@ -26,6 +28,7 @@ export interface RecordingSource {
   span(): Promise<RecordingSpan>;
   /** @throws RecordingError, or CommandFailed "gone" */
   read(id: number): Promise<Segment>;
+  readTerminals(id: number): Promise<SegmentTerminals>;
   /**
    * Queries the store's contents at a point in time.
    * @throws CommandError or CommandFailed "gone" if they were not recorded
@@ -48,9 +51,16 @@ export class LabSource implements RecordingSource {
     return this.#lab.call("recording.span", {});
   }
 
-  async read(segment: number): Promise<Segment> {
-    const { packed } = await this.#lab.call("recording.read", { segment });
-    return readPackedSegment(Uint8Array.from(bytesOf(packed)), text.rewind.ofLab);
+  async read(id: number): Promise<Segment> {
+    return readPackedSegment(await this.#packed(id), text.rewind.ofLab);
+  }
+
+  async readTerminals(id: number): Promise<SegmentTerminals> {
+    return readPackedTerminals(await this.#packed(id), text.rewind.ofLab);
+  }
+
+  async #packed(segment: number): Promise<Uint8Array<ArrayBuffer>> {
+    return bytesOf((await this.#lab.call("recording.read", { segment })).packed);
   }
 
   keys({ name, args }: KeyQuery, at: number): Promise<unknown> {
@@ -59,7 +69,7 @@ export class LabSource implements RecordingSource {
 
   async readKeys(args: Args<"recording.keys.read">): Promise<KeyPart> {
     const part = await this.#lab.call("recording.keys.read", args);
-    return { ...part, packed: Uint8Array.from(bytesOf(part.packed)) };
+    return { ...part, packed: bytesOf(part.packed) };
   }
 }
 
@@ -71,14 +81,17 @@ export class FileSource implements RecordingSource {
   }
 
   /** @throws RecordingError if the file is not a recording, or is incomplete */
-  static async open(file: File): Promise<{
+  static async open(
+    file: File,
+    onProgress: Progress,
+  ): Promise<{
     readonly source: FileSource;
     readonly facts: OpenedRecording["facts"] & { readonly file: string };
     readonly keys: readonly KeyFrame[];
   }> {
     if (file.size > FILE_BYTES_MAX)
       throw new RecordingError(file.name, 0, `at most ${FILE_BYTES_MAX} bytes`, String(file.size));
-    const opened = await openRecording(new Uint8Array(await file.arrayBuffer()), file.name);
+    const opened = await openRecording(new Uint8Array(await file.arrayBuffer()), file.name, onProgress);
     return { source: new FileSource(opened), facts: { ...opened.facts, file: file.name }, keys: opened.keys };
   }
 
@@ -88,9 +101,17 @@ export class FileSource implements RecordingSource {
   }
 
   async read(id: number): Promise<Segment> {
+    return readPackedSegment(this.#packed(id), this.#opened.file);
+  }
+
+  async readTerminals(id: number): Promise<SegmentTerminals> {
+    return readPackedTerminals(this.#packed(id), this.#opened.file);
+  }
+
+  #packed(id: number): Uint8Array<ArrayBuffer> {
     const packed = this.#opened.packedSegment(id);
     if (packed.length === 0) throw new CommandError("gone", text.rewind.gone);
-    return readPackedSegment(packed, this.#opened.file);
+    return packed;
   }
 
   async keys({ name, args }: KeyQuery, at: number): Promise<unknown> {
@@ -102,8 +123,7 @@ export class FileSource implements RecordingSource {
   }
 
   async readKeys({ from, to, after, values }: Args<"recording.keys.read">): Promise<KeyPart> {
-    const { book } = this.#opened;
-    if (book === null) throw new CommandError("gone", text.rewind.keysGone);
+    const book = this.#opened.book ?? new KeyChangeLog(0);
     const { text: lines, next } = book.lines({ from, to, after, values, charsMax: PART_CHARS });
     return { packed: await pack(lines), next, facts: book.factsOf(from, to) };
   }

@@ -2,7 +2,7 @@
  * Rewinding and playback: displays a point in a recording instead of the live lab. The next segment is prefetched
  * during playback. No live state is mixed into the displayed state.
  */
-import type { WantedRange } from "../../core/contract/recording/range.ts";
+import type { Progress, WantedRange } from "../../core/contract/recording/range.ts";
 import type { SegmentSpan, TypedCommand, KeyFrame, Segment } from "../../core/contract/recording/state.ts";
 import type { RecordedChange } from "../../core/contract/changes.ts";
 import type { RecordingFacts } from "../../core/contract/recording/facts.ts";
@@ -50,8 +50,8 @@ export class RewindStore {
   axis = $state.raw<RecordedAxis | null>(null);
   /** Each terminal's latest output at the displayed time. */
   terminals = $state.raw<Readonly<Record<string, string>>>({});
-  /** The progress of saving, in segments. */
-  saving = $state.raw<{ readonly done: number; readonly all: number } | null>(null);
+  /** The file that is being opened, and the share that has been read. */
+  opening = $state.raw<{ readonly name: string; readonly share: number } | null>(null);
 
   readonly from = $derived(this.segments[0]?.from ?? 0);
   readonly to = $derived(this.segments.at(-1)?.to ?? 0);
@@ -80,6 +80,7 @@ export class RewindStore {
   #opened = $state(false);
   readonly #held = new Map<number, Held>();
   #replay: { readonly id: number; readonly held: Held; readonly replay: Replay } | null = null;
+  #opening: AbortController | undefined;
   #wanted: number | null = null;
   #moving = false;
   #frame = 0;
@@ -197,9 +198,16 @@ export class RewindStore {
 
   /** Shows a recording file instead of the lab. The file is read in this window and is not uploaded. */
   async open(file: File): Promise<void> {
+    this.cancelOpening();
+    const { signal } = (this.#opening = new AbortController());
     this.busy = true;
     try {
-      const { source, facts, keys } = await FileSource.open(file);
+      const { source, facts, keys } = await FileSource.open(file, (done, all) => {
+        signal.throwIfAborted();
+        this.opening = { name: file.name, share: done / all };
+      });
+      signal.throwIfAborted();
+      this.opening = null;
       this.#leave();
       this.#source = source;
       this.#opened = true;
@@ -208,27 +216,27 @@ export class RewindStore {
       this.axis = axisOf([...keys, ...(await this.#end())]);
       await this.seek(this.from);
     } catch (error) {
+      if (signal.aborted) return;
+      this.opening = null;
       this.#screen.notice(text.rewind.refused(error instanceof Error ? error.message : String(error)));
     } finally {
       this.busy = false;
     }
   }
 
+  /** Keeps what the window shows now. */
+  cancelOpening(): void {
+    this.#opening?.abort();
+    this.opening = null;
+  }
+
   /** Creates a file from a range of the recording. */
-  async makeFile(make: FileMaker, wanted: Omit<WantedRange, "lab" | "product">): Promise<Blob> {
+  makeFile(make: FileMaker, wanted: Omit<WantedRange, "lab" | "product">, onProgress: Progress): Promise<Blob> {
     const facts = this.facts;
     const lab = facts?.lab ?? this.#lab.present?.lab.name ?? "";
     const product = facts?.product ?? this.#lab.present?.lab.version ?? "";
     const leftOut = [...new Set([...(facts?.leftOut ?? []), ...wanted.leftOut])];
-    try {
-      return await make(
-        this.#source,
-        { ...wanted, lab, product, leftOut },
-        (done, all) => (this.saving = { done, all }),
-      );
-    } finally {
-      this.saving = null;
-    }
+    return make(this.#source, { ...wanted, lab, product, leftOut }, onProgress);
   }
 
   async #openHostRecording(): Promise<void> {

@@ -122,6 +122,7 @@ export const frameText = {
       `${lab} on ${day}, from ${file}. No cluster is running; actions are disabled.`,
     note: "Note",
     open: "Open a recording...",
+    opening: (name: string) => `Opening ${name}`,
     blocked: "Not available while rewound: go back to live",
     blockedFile: "Not available in a recording",
     notThenTitle: "Not available while rewound",

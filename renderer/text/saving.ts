@@ -59,7 +59,7 @@ export const savingText = {
   },
   noTemplate: "The player could not be loaded. Check that Quorum Lab is still running.",
   save: "Save",
-  saving: (done: number, all: number) => `Part ${done + 1} of ${all}.`,
+  saving: (share: number) => `Saving: ${Math.floor(share * 100)}%`,
 
   player: {
     title: (lab: string) => `${lab}: a replay from Quorum Lab`,

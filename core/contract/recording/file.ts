@@ -15,6 +15,7 @@ import {
   type RecordedFrame,
   type Segment,
   type SegmentSpan,
+  type SegmentTerminals,
   type TypedCommand,
 } from "./state.ts";
 
@@ -74,7 +75,9 @@ function parsed<T>(line: string, check: (value: unknown) => T, file: string, off
   }
 }
 
-const checkKeyFrame = (value: unknown): KeyFrame => validate(keyFrame, value, "key");
+const keyTerminals = v.pick(keyFrame, ["terminals"]);
+/** The traces and views are most of a key frame, and are needed only when its segment is shown. */
+const keyState = v.omit(keyFrame, ["answers", "views"]);
 const checkFrame = (value: unknown): RecordedFrame => validate(recordedFrame, value, "frame");
 const checkRecordedKey = (value: unknown): RecordedKey => validate(recordedKey, value, "key");
 
@@ -83,7 +86,7 @@ export function readSegment(text: string, file: string, offset: number): Segment
   const lines = text.split("\n");
   if (lines.pop() !== "" || lines.length === 0)
     throw new RecordingError(file, offset, "complete lines", "none, or a truncated line");
-  const key: KeyFrame = parsed(lines[0]!, checkKeyFrame, file, offset, "a key frame in line 1");
+  const key = keyFrameOf(text, keyFrame, file, offset);
   const frames: RecordedFrame[] = [];
   let last = key.at;
   const events = new Set(key.state.timeline.map((event) => event.id));
@@ -107,15 +110,26 @@ export async function readPackedSegment(packed: Uint8Array<ArrayBuffer>, file: s
 }
 
 /** Parses only the frames of terminals. An invalid frame is reported later, when its segment is read. */
-function collectCommands(segment: string, commands: TypedCommands): void {
-  for (const line of segment.split("\n").filter((one) => one.includes('"type":"terminal'))) {
+function terminalFrames(segment: string): RecordedFrame[] {
+  return segment.split("\n").flatMap((line, at) => {
     try {
-      const { at, changes } = parsed(line, checkFrame, "", 0, "a frame");
-      for (const change of changes) commands.take(at, change);
+      return at > 0 && line.includes('"type":"terminal') ? parsed(line, checkFrame, "", 0, "a frame") : [];
     } catch (error) {
       if (!(error instanceof RecordingError)) throw error;
+      return [];
     }
-  }
+  });
+}
+
+function keyFrameOf<S extends v.GenericSchema>(segment: string, schema: S, file: string, offset: number): Infer<S> {
+  const line = segment.slice(0, segment.indexOf("\n"));
+  return parsed(line, (value) => validate(schema, value, "key"), file, offset, "a key frame in line 1");
+}
+
+/** Like `readPackedSegment`, but it validates only what is about the terminals. */
+export async function readPackedTerminals(packed: Uint8Array<ArrayBuffer>, file: string): Promise<SegmentTerminals> {
+  const text = await unpack(readMember(packed, 0, file), file);
+  return { key: keyFrameOf(text, keyTerminals, file, 0), frames: terminalFrames(text) };
 }
 
 /** The parts of a file, in order, to be concatenated. `segments` and `keys` are already compressed. */
@@ -138,7 +152,7 @@ export interface OpenedRecording {
   readonly facts: RecordingFacts;
   /** a segment's ID is its index */
   readonly segments: readonly SegmentSpan[];
-  /** the key frame of each segment */
+  /** the key frame of each segment, without its `answers` and `views` */
   readonly keys: readonly KeyFrame[];
   readonly commands: readonly TypedCommand[];
   /** the store's contents; null if the file does not include them */
@@ -179,10 +193,11 @@ export async function openRecording(
       throw new RecordingError(file, offset, `segment ${at + 1} of ${header.segments.length}`, "the end of the file");
     const member = readMember(bytes, offset, file);
     const text = await unpack(member, file);
-    const key = parsed(text.slice(0, text.indexOf("\n")), checkKeyFrame, file, offset, "a key frame in line 1");
+    const key = keyFrameOf(text, keyState, file, offset);
     if (key.at !== header.segments[at]!.from)
       throw new RecordingError(file, offset, `a segment from ${header.segments[at]!.from}`, `one from ${key.at}`);
-    collectCommands(text, (commands ??= new TypedCommands(key.state.terminals, key.terminals)));
+    commands ??= new TypedCommands(key.state.terminals, key.terminals);
+    for (const frame of terminalFrames(text)) for (const change of frame.changes) commands.take(frame.at, change);
     members.push(member);
     keys.push(key);
     offset = member.end;

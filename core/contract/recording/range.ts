@@ -2,18 +2,20 @@
 import { cutSegment, Redactor } from "./cut.ts";
 import { segmentText } from "./file.ts";
 import { pack } from "./pack.ts";
-import type { RecordingSpan, Segment } from "./state.ts";
+import type { RecordingSpan, Segment, SegmentTerminals } from "./state.ts";
 import type { RecordingFacts } from "./facts.ts";
 
 export interface SegmentSource {
   span(): Promise<Pick<RecordingSpan, "segments">>;
   /** @throws RecordingError, or an error with the code "gone" */
   read(id: number): Promise<Segment>;
+  /** for a source that can read the terminals faster than the whole segment */
+  readTerminals?(id: number): Promise<SegmentTerminals>;
 }
 
 export type WantedRange = Omit<RecordingFacts, "savedAt" | "keys">;
 
-/** Called with the numbers of finished and of all segments. */
+/** Called with the finished and the total amount of work. It cancels the work by throwing. */
 export type Progress = (done: number, all: number) => void;
 
 export interface PackedRange {

@@ -76,6 +76,12 @@ export interface Segment {
   readonly frames: readonly RecordedFrame[];
 }
 
+/** What a segment has of the terminals. Other frames may be missing. */
+export interface SegmentTerminals {
+  readonly key: Pick<KeyFrame, "terminals">;
+  readonly frames: readonly RecordedFrame[];
+}
+
 export interface SegmentSpan {
   /** ascending while the lab is open */
   readonly id: number;

@@ -24,7 +24,11 @@ export async function makeReplay(source: SegmentSource, options: ReplayOptions, 
   if (dataAt < RECORDING_START.length) throw new CommandError("failed", "the template of the replay is damaged");
   let carried: Tails = {};
   const { facts, segments } = await packWithoutSecrets(
-    { span: () => source.span(), read: async (id) => forPlayer(await source.read(id)) },
+    {
+      span: () => source.span(),
+      read: async (id) => forPlayer(await source.read(id)),
+      readTerminals: (id) => source.readTerminals?.(id) ?? source.read(id),
+    },
     { ...options, leftOut: [...new Set([...options.leftOut, "values" as const])] },
     onProgress,
     ({ key: { at, state, terminals }, frames }, index) => {

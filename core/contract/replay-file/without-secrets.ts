@@ -31,6 +31,9 @@ const DISGUISING = /[\u2028\u2029\u202a-\u202e\u2066-\u2069\x80-\x9f]/g;
 const FREE_TEXT = /^(?:text|detail|failure|note|key|error|reason|message|desired|actual|command|label)$/;
 const PLAIN_WORDS = /^[A-Za-z-]*$/;
 
+/** The whole work, as a multiple of its first pass, which reads the terminals. */
+const EFFORT = 5;
+
 export interface HiddenRange extends WantedRange {
   /** further values to hide, such as the UI's token */
   readonly secrets: readonly string[];
@@ -48,12 +51,12 @@ export async function packWithoutSecrets(
 ): Promise<PackedRange & { readonly finder: SecretFinder }> {
   const finder = new SecretFinder();
   for (const secret of wanted.secrets) finder.learn(secret);
-  const terminals = await cleanTerminals(source, finder, onProgress);
+  const terminals = await cleanTerminals(source, finder, (done, all) => onProgress(done, all * EFFORT));
   const clean = textCleaner(finder);
   const { facts, segments } = await packRange(
     { span: () => source.span(), read: async (id) => withTerminals(await source.read(id), terminals.get(id)) },
     wanted,
-    onProgress,
+    (done, all) => onProgress(all + done * (EFFORT - 1), all * EFFORT),
     (segment, index) => edit(cleanSegment(segment, finder, clean), index),
   );
   return { facts: clean(facts), segments, finder };
@@ -141,7 +144,7 @@ async function cleanTerminals(
   const { segments } = await source.span();
   for (const [at, span] of segments.entries()) {
     onProgress(at, segments.length);
-    const { key, frames } = await source.read(span.id);
+    const { key, frames } = await (source.readTerminals?.(span.id) ?? source.read(span.id));
     // A tail is new at the start of the recording, and after a gap in it.
     const before = Object.entries(key.terminals).flatMap(([id, tail]) => (tails[id] === tail ? [] : add(id, tail)));
     const own = frames
@@ -180,11 +183,18 @@ function withTerminals({ key, frames }: Segment, terminals: CleanTerminals | und
 /** Cleans every string, so that a new field of the state is covered too. */
 function textCleaner(finder: SecretFinder): <T>(value: T) => T {
   const cleaned = new Map<string, string>();
-  const replace = (field: string, value: unknown): unknown => {
+  const clean = (value: unknown, field: string): unknown => {
+    if (Array.isArray(value)) return value.map((item) => clean(item, ""));
+    if (typeof value === "object" && value !== null) {
+      const copy: Record<string, unknown> = { ...value };
+      for (const name in copy) copy[name] = clean(copy[name], name);
+      return copy;
+    }
     if (typeof value !== "string" || field === "type") return value;
     if (PLAIN_WORDS.test(value) && !FREE_TEXT.test(field)) return value;
-    if (!cleaned.has(value)) cleaned.set(value, finder.hide(value).replace(DISGUISING, "\ufffd"));
-    return cleaned.get(value);
+    let hidden = cleaned.get(value);
+    if (hidden === undefined) cleaned.set(value, (hidden = finder.hide(value).replace(DISGUISING, "\ufffd")));
+    return hidden;
   };
-  return <T>(value: T) => JSON.parse(JSON.stringify(value, replace)) as T;
+  return <T>(value: T) => clean(value, "") as T;
 }
