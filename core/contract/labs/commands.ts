@@ -5,7 +5,7 @@ import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.
 import { noArguments, pathText } from "../fields.ts";
 import {
   HOSTS_MAX,
-  type ImportProgress,
+  type LabProgress,
   labShape,
   type LabSummary,
   nameProblem,
@@ -88,10 +88,10 @@ export const labCommands = {
     args: v.object({ path: pathText, name: v.union([v.literal(""), labName], "a valid name") }),
     reply: replyOf<{ id: string; name: string }>(),
   },
-  /** Of this window's `labs.import`; null if none is running. */
-  "labs.importProgress": { ...LIBRARY, args: noArguments, reply: replyOf<ImportProgress | null>() },
-  /** Makes this window's `labs.import` fail, and removes what it has unpacked. */
-  "labs.cancelImport": { ...LIBRARY, args: noArguments, reply: noReply },
+  /** Of this window's `labs.import`, `labs.save`, `labs.clone` or `labs.open`; null if none is running. */
+  "labs.progress": { ...LIBRARY, args: noArguments, reply: replyOf<LabProgress | null>() },
+  /** Makes those commands of this window fail, and undoes what they have done. */
+  "labs.cancel": { ...LIBRARY, timeout: "long", args: noArguments, reply: noReply },
   /** Shows that lab in this window, and starts it if necessary. Its snapshot frame arrives before the reply. */
   "labs.open": {
     ...LIBRARY,

@@ -263,8 +263,8 @@ export function isTemporaryLab(id: string): boolean {
 export const PREVIOUS_LAB_ACTIONS = ["runs", "stops"] as const;
 export type PreviousLabAction = (typeof PREVIOUS_LAB_ACTIONS)[number];
 
-/** Bytes of a saved lab's files; both are 0 until its manifest has been read. */
-export interface ImportProgress {
+/** The bytes that an operation on a lab's files has handled; both are 0 until their total is known. */
+export interface LabProgress {
   readonly done: number;
   readonly total: number;
 }

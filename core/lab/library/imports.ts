@@ -1,10 +1,10 @@
-/** Receives uploaded saved labs, and tracks those that are being unpacked, for progress reports and cancellation. */
+/** Receives uploaded saved labs, and unpacks saved labs into the library. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CommandError } from "../../contract/backend.ts";
-import type { ImportProgress } from "../../contract/labs/state.ts";
 import type { LabCatalog, TemporaryDirectory } from "./catalog.ts";
 import { spaceProblem } from "./free-space.ts";
+import { Operations } from "./operations.ts";
 import { resolveSavedLab } from "./saved-labs.ts";
 
 /** A window imports its upload at once, unless it was closed. */
@@ -12,15 +12,8 @@ const UNCLAIMED_MS = 60_000;
 
 type Imported = Awaited<ReturnType<LabCatalog["import"]>>;
 
-interface Running {
-  /** the window that requested it, if any */
-  readonly owner: object | undefined;
-  readonly abort: AbortController;
-  progress: ImportProgress;
-}
-
 export class Imports {
-  private readonly running = new Map<Running, Promise<Imported>>();
+  readonly running = new Operations();
   /** by path */
   private readonly uploads = new Map<string, TemporaryDirectory>();
 
@@ -59,24 +52,8 @@ export class Imports {
   /** @param path as `resolveSavedLab` takes it @throws CommandError */
   run(path: string, name: string, owner?: object): Promise<Imported> {
     const uploaded = this.claim(path);
-    const one: Running = { owner, abort: new AbortController(), progress: { done: 0, total: 0 } };
-    const onProgress = (done: number, total: number): void => void (one.progress = { done, total });
-    const result = this.catalog
-      .import(resolveSavedLab(path, this.catalog.saved), name, { signal: one.abort.signal, onProgress })
-      .finally(() => uploaded?.remove())
-      .finally(() => this.running.delete(one));
-    this.running.set(one, result);
-    return result;
-  }
-
-  progressOf(owner: object): ImportProgress | undefined {
-    return [...this.running.keys()].find((one) => one.owner === owner)?.progress;
-  }
-
-  /** Resolves when their files have been removed. @param owner absent: all of them */
-  async cancel(owner?: object): Promise<void> {
-    const cancelled = [...this.running].filter(([one]) => owner === undefined || one.owner === owner);
-    for (const [{ abort }] of cancelled) abort.abort(new CommandError("failed", "opening the saved lab was cancelled"));
-    await Promise.allSettled(cancelled.map(([, result]) => result));
+    return this.running.run("opening the saved lab", owner, (progress) =>
+      this.catalog.import(resolveSavedLab(path, this.catalog.saved), name, progress).finally(() => uploaded?.remove()),
+    );
   }
 }

@@ -6,11 +6,18 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { WindowSession } from "../ui-server/window-session.ts";
 import type { BackendFrame } from "../../contract/protocol.ts";
-import { LAB_TEMPLATES, type LabShape, type LabSummary, type SavedLab } from "../../contract/labs/state.ts";
+import {
+  LAB_TEMPLATES,
+  type LabProgress,
+  type LabShape,
+  type LabSummary,
+  type SavedLab,
+} from "../../contract/labs/state.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { type FakeMember, fakeMembers } from "../testing/fake-members.ts";
 import { DIST } from "../testing/test-library.ts";
 import { LabCatalog } from "./catalog.ts";
+import type { Progress } from "./progress.ts";
 import { LabManager } from "./lab-manager.ts";
 import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
@@ -95,7 +102,7 @@ it("saving a running lab does not change its faults or its stopped members", asy
 });
 
 it.each<[string, (window: TestWindow) => unknown]>([
-  ["the user cancels it", (window) => window.ask("labs.cancelImport")],
+  ["the user cancels it", (window) => window.ask("labs.cancel")],
   ["its window is closed", (window) => window.session.close()],
   ["the program exits", () => manager.close()],
 ])("opening a saved lab leaves nothing behind when %s", async (_, interrupt) => {
@@ -104,9 +111,44 @@ it.each<[string, (window: TestWindow) => unknown]>([
   const imports = vi.spyOn(catalog, "import");
   const asked = window.ask("labs.import", { path, name: "" }).catch(() => undefined);
   await interrupt(window);
-  await expect(imports.mock.results[0]!.value).rejects.toThrow("was cancelled");
+  await expect(imports.mock.results[0]!.value).rejects.toThrow("aborted");
   await asked;
   expect(readdirSync(catalog.directory)).toEqual(["gift"]);
+});
+
+it.each([
+  ["save", "saving", {}],
+  ["clone", "cloning", { name: "copy" }],
+] as const)("labs.%s has a progress, and a cancel leaves only the running lab", async (command, doing, args) => {
+  const window = new TestWindow();
+  const original = catalog[command].bind(catalog) as (...all: unknown[]) => Promise<never>;
+  let shown: Promise<LabProgress> | undefined;
+  vi.spyOn(catalog, command).mockImplementation((...all: unknown[]) => {
+    const progress = all.pop() as Required<Progress>;
+    const onProgress = (done: number, total: number): void => {
+      progress.onProgress(done, total);
+      // By then, a save has begun to write its file.
+      if (done <= total / 2 || shown !== undefined) return;
+      shown = window.ask("labs.progress");
+      void window.ask("labs.cancel");
+    };
+    return original(...all, { ...progress, onProgress });
+  });
+  const asked = window.ask(`labs.${command}`, { id: "~1", stopFirst: true, ...args });
+  await expect(asked).rejects.toThrow(`${doing} the lab was canceled`);
+  const { done, total } = await shown!;
+  expect(done / total).toBeGreaterThan(0.5);
+  const files = [catalog.directory, catalog.saved].filter(existsSync).flatMap((path) => readdirSync(path));
+  expect(files).toEqual([]);
+  expect(await window.labs()).toEqual({ lab: "running, shown, 1" });
+  expect(await window.ask("labs.progress")).toBeNull();
+});
+
+it("a canceled opening keeps the window's lab, and stops the other lab again", async () => {
+  const window = new TestWindow();
+  const asked = window.ask("labs.open", { id: catalog.create("second", shape), left: "stops" });
+  await Promise.all([expect(asked).rejects.toThrow("opening the lab was canceled"), window.ask("labs.cancel")]);
+  expect(await window.labs()).toEqual({ lab: "running, shown, 1", second: "stopped, 0" });
 });
 
 describe("several labs", () => {

@@ -14,6 +14,7 @@ import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { Imports } from "./imports.ts";
 import { LabDirectoryError } from "./lab-file.ts";
+import { Operations } from "./operations.ts";
 import { listSavedLabs } from "./saved-labs.ts";
 import type { TrainingBackend, TrainingBackendFactory } from "./training-backend.ts";
 import { type ManagerCommand, LabWindow } from "./lab-window.ts";
@@ -37,6 +38,8 @@ const RUNNING_MAX = 8;
 export class LabManager implements MultiLabBackend {
   readonly backups: BackupService;
   readonly imports: Imports;
+  /** Unlike an import, these continue when their window is closed. */
+  private readonly operations = new Operations();
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
   /** the library lab that each window showed before a drill or a lesson */
@@ -50,15 +53,15 @@ export class LabManager implements MultiLabBackend {
   private readonly handlers: Handlers<CommandsOf<"library">, [window: LabWindow]> = {
     "labs.list": (_args, window) => this.list(window),
     "labs.create": ({ name, shape, realEtcd }) => ({ id: this.options.catalog.create(name, shape, realEtcd) }),
-    "labs.clone": (args) => this.clone(args),
-    "labs.save": ({ id, stopFirst }) =>
-      this.inTurn(id, () =>
-        this.still(id, stopFirst, () => this.options.catalog.save(id, undefined, DOCUMENT_EXTENSION)),
-      ),
+    "labs.clone": (args, window) => this.clone(window, args),
+    "labs.save": (args, window) => this.save(window, args),
     "labs.saved": () => ({ files: listSavedLabs(this.options.catalog.saved) }),
     "labs.import": ({ path, name }, window) => this.imports.run(path, name, window),
-    "labs.importProgress": (_args, window) => this.imports.progressOf(window) ?? null,
-    "labs.cancelImport": (_args, window) => this.imports.cancel(window),
+    "labs.progress": (_args, window) =>
+      this.operations.progressOf(window) ?? this.imports.running.progressOf(window) ?? null,
+    "labs.cancel": async (_args, window) => {
+      await Promise.all([this.operations.cancel(window), this.imports.running.cancel(window)]);
+    },
     "labs.rename": (args) => this.rename(args),
     "labs.delete": (args) => this.delete(args),
     "labs.open": (args, window) => this.open(window, args),
@@ -93,7 +96,7 @@ export class LabManager implements MultiLabBackend {
       command: (name, args) => this.execute(window, name, args),
       closed: () => {
         this.windows.delete(window);
-        void this.imports.cancel(window);
+        void this.imports.running.cancel(window);
         this.before.delete(window);
       },
     });
@@ -127,7 +130,7 @@ export class LabManager implements MultiLabBackend {
 
   async close(): Promise<void> {
     this.closed = true;
-    await Promise.all([this.imports.cancel(), this.backups.close(), (await this.selfTest)?.close()]);
+    await Promise.all([this.imports.running.cancel(), this.backups.close(), (await this.selfTest)?.close()]);
     await (await this.drills)?.close();
     await Promise.allSettled(this.queues.values());
     await Promise.all([...this.running.values()].map((lab) => lab.close()));
@@ -151,12 +154,22 @@ export class LabManager implements MultiLabBackend {
     return { labs, folder: catalog.directory, saved: catalog.saved };
   }
 
-  private clone({ id, name, stopFirst }: Args<"labs.clone">): Promise<Reply<"labs.clone">> {
-    return this.inTurn(id, async () => {
-      // A name that is refused must not restart the lab.
-      this.options.catalog.checkName(name);
-      return { id: await this.still(id, stopFirst, () => this.options.catalog.clone(id, name)) };
-    });
+  private clone(window: LabWindow, { id, name, stopFirst }: Args<"labs.clone">): Promise<Reply<"labs.clone">> {
+    const { catalog } = this.options;
+    return this.operations.run("cloning the lab", window, (progress) =>
+      this.inTurn(id, async () => {
+        // A name that is refused must not restart the lab.
+        catalog.checkName(name);
+        return { id: await this.still(id, stopFirst, () => catalog.clone(id, name, progress)) };
+      }),
+    );
+  }
+
+  private save(window: LabWindow, { id, stopFirst }: Args<"labs.save">): Promise<Reply<"labs.save">> {
+    const { catalog } = this.options;
+    return this.operations.run("saving the lab", window, (progress) =>
+      this.inTurn(id, () => this.still(id, stopFirst, () => catalog.save(id, undefined, DOCUMENT_EXTENSION, progress))),
+    );
   }
 
   private rename({ id, name }: Args<"labs.rename">): null {
@@ -185,7 +198,7 @@ export class LabManager implements MultiLabBackend {
 
   private async open(window: LabWindow, { id, left }: Args<"labs.open">): Promise<null> {
     const before = window.shows;
-    window.show(await this.labToShow(id), id);
+    window.show(await this.labToShow(window, id), id);
     if (isTemporaryLab(before)) {
       if (before.startsWith(LESSON_LAB) && this.shownIn(before).length === 0)
         await (await this.drills)?.execute("lessons.leave", { id: before });
@@ -202,8 +215,17 @@ export class LabManager implements MultiLabBackend {
   }
 
   /** @throws CommandError */
-  private async labToShow(id: string): Promise<Lab> {
-    return isTemporaryLab(id) ? this.temporaryLab(id) : this.inTurn(id, () => this.start(id));
+  private async labToShow(window: LabWindow, id: string): Promise<Lab> {
+    if (isTemporaryLab(id)) return this.temporaryLab(id);
+    return this.operations.run("opening the lab", window, ({ signal }) =>
+      this.inTurn(id, async () => {
+        const wasRunning = this.running.has(id);
+        const lab = await this.start(id);
+        if (signal.aborted && !wasRunning) await this.end(id);
+        signal.throwIfAborted();
+        return lab;
+      }),
+    );
   }
 
   /** @throws CommandError */

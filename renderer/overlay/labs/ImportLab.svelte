@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy } from "svelte";
   import { roughDuration } from "../../../core/base/text/duration.ts";
-  import { type ImportProgress, nameProblem, type SavedLab } from "../../../core/contract/labs/state.ts";
+  import { nameProblem, type SavedLab } from "../../../core/contract/labs/state.ts";
   import { size } from "../../derive/format.ts";
   import { pathOfSavedLab } from "../../link/saved-lab-file.ts";
   import { chooseFile } from "../../parts/choose-file.ts";
@@ -14,41 +14,18 @@
   const { file, onback }: { file?: File | undefined; onback: () => void } = $props();
   const { lab, labs, screen } = useApp();
   const t = text.labs;
-  const PROGRESS_MS = 300;
   const saved = new Query<{ files: readonly SavedLab[] }>();
   const leaving = new AbortController();
   /** The last choice counts: a file, or a path from the list or the field. */
   let source = $derived<{ file?: File | undefined; listed?: string; typed?: string }>({ file });
   let name = $state("");
   let uploaded = $state<number | null>(null);
-  let unpacking = $state(false);
-  let progress = $state<ImportProgress | null>(null);
   const problem = $derived(name === "" ? "" : nameProblem(name));
   const path = $derived((source.listed ?? source.typed ?? "").trim());
-  const doing = $derived.by(() => {
-    if (uploaded !== null) return t.uploadingShare(uploaded);
-    return progress === null || progress.total === 0 ? t.importing : t.importingShare(progress.done / progress.total);
-  });
 
   lab.whileOnline(() => void saved.run(() => lab.call("labs.saved", {})));
 
-  // Ignore a failed progress call: the import then fails too, and reports the error.
-  $effect(() => {
-    if (!unpacking) return;
-    const timer = setInterval(
-      () =>
-        lab.call("labs.importProgress", {}).then(
-          (now) => (progress = now),
-          () => undefined,
-        ),
-      PROGRESS_MS,
-    );
-    return () => clearInterval(timer);
-  });
-  onDestroy(() => {
-    leaving.abort();
-    if (unpacking) lab.call("labs.cancelImport", {}).catch(() => undefined);
-  });
+  onDestroy(() => leaving.abort(new Error(t.uploadCanceled)));
 
   async function choose(): Promise<void> {
     const chosen = await chooseFile(".qlab,.gz");
@@ -56,11 +33,9 @@
   }
 
   async function go(): Promise<void> {
-    progress = null;
     const options = { signal: leaving.signal, onProgress: (done: number, total: number) => (uploaded = done / total) };
     const from = source.file ? await pathOfSavedLab(source.file, options).finally(() => (uploaded = null)) : path;
-    unpacking = true;
-    const { id } = await lab.call("labs.import", { path: from, name }).finally(() => (unpacking = false));
+    const { id } = await lab.call("labs.import", { path: from, name });
     await labs.load();
     screen.dialog = { kind: "labs", page: { name: "open", id } };
   }
@@ -69,7 +44,7 @@
 <LabForm
   hint={problem || t.importHint}
   go={t.importGo}
-  {doing}
+  doing={uploaded === null ? t.importing : t.uploadingShare(uploaded)}
   cancellable
   ready={(source.file !== undefined || path !== "") && problem === ""}
   subject={source}

@@ -1,6 +1,8 @@
 <!-- The form for one operation on a lab: fields, an explanation and a submit button. -->
 <script lang="ts">
-  import type { Snippet } from "svelte";
+  import { onDestroy, type Snippet } from "svelte";
+  import { capitalized } from "../../text/wording.ts";
+  import type { LabProgress } from "../../../core/contract/labs/state.ts";
   import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
@@ -12,7 +14,7 @@
     readonly go: string;
     readonly doing: string;
     readonly danger?: boolean;
-    /** Leaving the form cancels the running operation. */
+    /** The backend reports the progress of the operation, and leaving the form cancels it. */
     readonly cancellable?: boolean;
     /** The form can be submitted. */
     readonly ready: boolean;
@@ -41,8 +43,24 @@
     children,
     afterFailure,
   }: Props = $props();
-  const { lab } = useApp();
+  const { lab, screen } = useApp();
+  const PROGRESS_MS = 300;
   const attempt = new Attempt();
+  let progress = $state<LabProgress | null>(null);
+  let isCanceled = false;
+  const status = $derived(progress?.total ? text.labs.withShare(doing, progress.done / progress.total) : doing);
+
+  // If a call of these two fails, the operation fails too, and reports the error.
+  $effect(() => {
+    if (!attempt.busy || !cancellable) return;
+    const ask = (): Promise<unknown> => lab.call("labs.progress", {}).then((now) => (progress = now));
+    const timer = setInterval(() => void ask().catch(() => undefined), PROGRESS_MS);
+    return () => clearInterval(timer);
+  });
+  onDestroy(() => {
+    isCanceled = attempt.busy && cancellable;
+    if (isCanceled) lab.call("labs.cancel", {}).catch(() => undefined);
+  });
 
   // A failure describes the input that was sent.
   const forgetFailure = (): void => void (attempt.failure = "");
@@ -53,7 +71,9 @@
 
   async function send(event: SubmitEvent): Promise<void> {
     event.preventDefault();
+    progress = null;
     await attempt.run(ongo);
+    if (isCanceled && attempt.failure !== "") screen.notice(`${capitalized(attempt.failure)}.`, "plain");
   }
 </script>
 
@@ -61,7 +81,7 @@
   {@render children?.()}
   {#each warnings as warning (warning)}<p class="small warn">{warning}</p>{/each}
   <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
-    {attempt.busy ? doing : attempt.failure === "" ? hint : attempt.failure}
+    {attempt.busy ? status : attempt.failure === "" ? hint : attempt.failure}
   </p>
   <footer>
     {#if attempt.failure !== ""}{@render afterFailure?.()}{/if}

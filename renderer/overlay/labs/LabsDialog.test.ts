@@ -72,3 +72,24 @@ test.each(["a.qlab", "a.quorum-lab.tar.gz"])("a dropped %s is opened once the us
   await ui.click("Open");
   expect(imported).toEqual([`/downloads/${name}`]);
 });
+
+test.each([
+  ["save", "Save", "Writing the file"],
+  ["open", "Switch", "Starting the lab"],
+] as const)("labs.%s shows its progress, and Cancel ends it", async (name, go, doing) => {
+  let fail!: (error: Error) => void;
+  const backend = new StoredLab(etcdLab().snapshot().state, {
+    "labs.list": () => ({ labs: LABS, folder: "/labs", saved: "/saved" }),
+    [`labs.${name}`]: () => new Promise((_, reject) => (fail = reject)),
+    "labs.progress": () => ({ done: 2, total: 5 }),
+    "labs.cancel": () => (fail(new CommandError("failed", "it was canceled")), null),
+  });
+  const ui = await Ui.open("cluster", backend);
+  ui.app.screen.dialog = { kind: "labs", page: { name, id: "left" } };
+  await ui.advance();
+  await ui.click(go);
+  await ui.advance(400);
+  expect(ui.text()).toContain(`${doing}: 40%`);
+  await ui.click("Cancel");
+  expect(ui.text()).toContain("It was canceled.");
+});

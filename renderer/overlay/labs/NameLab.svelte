@@ -25,6 +25,7 @@
   warnings={kind === "clone" ? t.copyWarnings(about, "clone") : []}
   go={kind === "clone" ? t.cloneGo : t.renameGo}
   doing={t.cloning}
+  cancellable={kind === "clone"}
   ready={nameProblem(name) === "" && (kind === "clone" || name !== about.name)}
   testid="lab-go"
   {onback}

@@ -30,6 +30,7 @@
   hint={[t.leftHint[left], t.leftOthers(others)].join(" ").trim()}
   go={t.openGo}
   doing={t.opening}
+  cancellable
   ready={!about.shown}
   testid="lab-go"
   {onback}

@@ -22,6 +22,7 @@
   warnings={t.copyWarnings(about, "file")}
   go={t.saveGo}
   doing={t.saving}
+  cancellable
   ready
   testid="lab-go"
   {onback}
