@@ -1,10 +1,9 @@
 /** The picture of a lab with eight workers, while Deployments of various sizes start and after they have started. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { seededRandom } from "../../../core/base/platform/random.ts";
 import { withLabInBrowser } from "../../window/lab-in-browser.ts";
+import { Varied } from "../commands/varied.ts";
 import type { Figures } from "../figures.ts";
-import { nameOf, skewed } from "./names.ts";
 import { id, shows, Stopwatch } from "./stopwatch.ts";
 
 const WORKERS = 8;
@@ -20,12 +19,12 @@ const RUNNING = `[...document.querySelectorAll('${id("pod")}[data-state=running]
   .reduce((sum, chip) => sum + Number(/(?<=×)\\d+|\\d+(?= pods)/.exec(chip.textContent)?.[0] ?? 1), 0)`;
 
 function deployments(pods: number): object {
-  const random = seededRandom(pods);
+  const varied = new Varied();
   const items: object[] = [];
   for (let left = pods; left > 0;) {
-    const [name, replicas] = [`${nameOf(random)}-${items.length}`, Math.min(left, skewed(random, pods / 5))];
+    const [name, replicas] = [varied.name(), Math.min(left, varied.skewed(pods / 5))];
     const labels = { app: name };
-    const container = { name: "main", image: "nginx", resources: { requests: { memory: `${skewed(random, 8)}Mi` } } };
+    const container = { name: "main", image: "nginx", resources: { requests: { memory: `${varied.skewed(8)}Mi` } } };
     const template = { metadata: { labels }, spec: { containers: [container] } };
     const spec = { replicas, selector: { matchLabels: labels }, template };
     items.push({ apiVersion: "apps/v1", kind: "Deployment", metadata: { name }, spec });

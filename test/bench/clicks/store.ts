@@ -1,11 +1,10 @@
 /** A lab with many objects in its store: the Keys and Objects tables, and saving and opening the lab. */
 import type { Page } from "playwright-core";
-import { seededRandom } from "../../../core/base/platform/random.ts";
 import { PutRequest, RequestOp } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { withLabInBrowser } from "../../window/lab-in-browser.ts";
+import { times, Varied } from "../commands/varied.ts";
 import type { Figures } from "../figures.ts";
-import { nameOf, pick, skewed } from "./names.ts";
 import { id, palette, shows, Stopwatch } from "./stopwatch.ts";
 
 const PUTS_A_TRANSACTION = 100;
@@ -13,11 +12,11 @@ const PUTS_A_TRANSACTION = 100;
 const LAST = "zookeeper";
 
 async function fill(endpoint: string, count: number): Promise<void> {
-  const random = seededRandom(count);
-  const namespaces = Array.from({ length: 40 }, () => nameOf(random));
+  const varied = new Varied();
+  const namespaces = times(40, () => varied.name());
   const put = (number: number): RequestOp => {
-    const [namespace, name] = number === 0 ? [LAST, LAST] : [pick(random, namespaces), `${nameOf(random)}-${number}`];
-    const settings = Array.from({ length: skewed(random, 60) }, () => [nameOf(random), String(random.float())]);
+    const [namespace, name] = number === 0 ? [LAST, LAST] : [varied.oneOf(namespaces), varied.name()];
+    const settings = times(varied.skewed(40), () => [varied.name(), varied.text(3)]);
     const data: unknown = Object.fromEntries(settings);
     const value = JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace }, data });
     const key = `/registry/configmaps/${namespace}/${name}`;
@@ -25,7 +24,7 @@ async function fill(endpoint: string, count: number): Promise<void> {
   };
   const client = new Client(connect(endpoint));
   for (let first = 0; first < count; first += PUTS_A_TRANSACTION)
-    await client.txn({ success: Array.from({ length: PUTS_A_TRANSACTION }, (_, at) => put(first + at)) });
+    await client.txn({ success: times(PUTS_A_TRANSACTION, (at) => put(first + at)) });
   client.close();
 }
 

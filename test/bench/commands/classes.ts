@@ -27,17 +27,23 @@ function recordOf(varied: Varied, drills: readonly string[], lessons: readonly s
   };
 }
 
+/** Creates a directory with a file for each learner. @returns their paths */
+export function writeResults(directory: string, learners: number): string[] {
+  const [varied, drills, lessons] = [new Varied(), namesOf("drills"), namesOf("lessons")];
+  const files = times(learners, (number) => join(directory, `${number}.json`));
+  mkdirSync(directory);
+  for (const file of files) writeFileSync(file, JSON.stringify(recordOf(varied, drills, lessons)));
+  return files;
+}
+
 export async function classes(watch: Stopwatch): Promise<void> {
   const [source, file] = [join(watch.directory, "course"), join(watch.directory, "course.qclass")];
   await watch.measure("class new, the example", { args: ["class", "new", source] });
   await watch.measure("class pack, the example", { args: ["class", "pack", source, file] });
   await watch.measure("class add, the example", { args: ["class", "add", file] });
-  const [varied, drills, lessons] = [new Varied(), namesOf("drills"), namesOf("lessons")];
   for (const learners of [30, 300]) {
     const results = join(watch.directory, `results-${learners}`);
-    mkdirSync(results);
-    for (let number = 0; number < learners; number++)
-      writeFileSync(join(results, `${number}.json`), JSON.stringify(recordOf(varied, drills, lessons)));
+    writeResults(results, learners);
     for (const format of ["html", "csv"])
       await watch.measure(`drill overview as ${format.toUpperCase()}, ${learners} learners`, {
         args: ["drill", "overview", results, "--report", `${results}.${format}`],

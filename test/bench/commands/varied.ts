@@ -12,6 +12,11 @@ export class Varied {
     return this.random.below(bound);
   }
 
+  /** A number from 1 to `max`, in which each order of magnitude is equally likely. */
+  skewed(max: number): number {
+    return Math.round(max ** this.random.float());
+  }
+
   oneOf<T>(items: readonly T[]): T {
     return items[this.below(items.length)]!;
   }
