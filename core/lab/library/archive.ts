@@ -205,7 +205,7 @@ export async function openArchive(path: string, directory: string, progress: Pro
       );
     if (code === "ENOSPC" || code === "EDQUOT")
       throw new ArchiveError("not enough disk space to unpack the lab", { cause: error });
-    if (code?.startsWith("Z_") === true || code === "ERR_BUFFER_TOO_LARGE")
+    if (String(code).startsWith("Z_") || code === "ERR_BUFFER_TOO_LARGE")
       throw new ArchiveError("not a gzip file, or the file is corrupt", { cause: error });
     throw error;
   } finally {

@@ -74,9 +74,9 @@ test.each(["a.qlab", "a.quorum-lab.tar.gz"])("a dropped %s is opened once the us
 });
 
 test.each([
-  ["save", "Save", "Writing the file"],
-  ["open", "Switch", "Starting the lab"],
-] as const)("labs.%s shows its progress, and Cancel ends it", async (name, go, doing) => {
+  ["save", "Writing the file"],
+  ["open", "Starting the lab"],
+] as const)("labs.%s shows its progress, and Cancel ends it", async (name, doing) => {
   let fail!: (error: Error) => void;
   const backend = new StoredLab(etcdLab().snapshot().state, {
     "labs.list": () => ({ labs: LABS, folder: "/labs", saved: "/saved" }),
@@ -87,7 +87,8 @@ test.each([
   const ui = await Ui.open("cluster", backend);
   ui.app.screen.dialog = { kind: "labs", page: { name, id: "left" } };
   await ui.advance();
-  await ui.click(go);
+  ui.element("lab-go").click();
+  await ui.advance();
   await ui.advance(400);
   expect(ui.text()).toContain(`${doing}: 40%`);
   await ui.click("Cancel");

@@ -8,7 +8,8 @@ import { id, shows, Stopwatch } from "./stopwatch.ts";
 
 const WORKERS = 8;
 /** The default of 110 pods for each node is too low. */
-const PREPARE = `for host in $(seq -f m%g 2 ${WORKERS + 1}); do
+const PREPARE = `until [ "$(kubectl get nodes | grep -cw Ready)" = ${WORKERS + 1} ]; do sleep 1; done
+for host in $(seq -f m%g 2 ${WORKERS + 1}); do
   ssh $host 'echo "maxPods: 255" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 done
 until [ "$(kubectl get nodes -o jsonpath='{.items[*].status.allocatable.pods}' | grep -o 255 | wc -l)" = ${WORKERS} ]; do sleep 1; done
@@ -39,9 +40,10 @@ export function pods(figures: Figures, count: number): Promise<void> {
     const home = join(directory, "data/quorum-lab/labs/pods/hosts/m1/root");
     writeFileSync(join(home, "prepare.sh"), PREPARE);
     writeFileSync(join(home, "pods.json"), JSON.stringify(deployments(count)));
+    await page.getByTestId("lease-kube-scheduler").waitFor();
     await page.getByTestId("terminal-input-m1").focus();
     await page.keyboard.type("sh /root/prepare.sh\n");
-    await page.locator(".xterm-rows").getByText("prepared").waitFor({ timeout: 180_000 });
+    await page.locator(".xterm-rows").getByText("prepared").waitFor({ timeout: 120_000 });
     await page.keyboard.type("kubectl create -f /root/pods.json > /dev/null");
 
     const stopwatch = new Stopwatch(figures, page, `${count.toLocaleString("en")} pods`);
