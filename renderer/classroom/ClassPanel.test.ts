@@ -60,15 +60,17 @@ test("reading results shows its progress, and Cancel leaves out the remaining fi
   const collect = (): Promise<{ problems: [] }> =>
     new Promise((resolve) => answers.push(() => resolve({ problems: [] })));
   const ui = await Ui.mount(ClassPanel, backend({ "class.collect": collect }));
-  const done = ui.app.feature(ClassroomStore).collect(["a", "b", "c"].map((name) => new File(["{}"], name)));
-  await vi.waitFor(() => answers[0]!());
-  await vi.waitFor(() => expect(answers).toHaveLength(2));
-  expect(ui.text("class-overview")).toContain("Reading the results... 1 of 3");
+  const files = Array.from({ length: 25 }, (_, number) => new File(["{}"], `${number}.json`));
+  const done = ui.app.feature(ClassroomStore).collect(files);
+  await vi.waitFor(() => expect(answers).toHaveLength(10));
+  for (const answer of answers) answer();
+  await vi.waitFor(() => expect(answers).toHaveLength(20));
+  expect(ui.text("class-overview")).toContain("Reading the results... 10 of 25");
   await ui.click("Cancel");
-  answers[1]!();
+  for (const answer of answers) answer();
   await ui.advance();
   await done;
-  expect(answers).toHaveLength(2);
+  expect(answers).toHaveLength(20);
   expect(ui.text("class-overview")).toContain("Clear 1 learner");
 });
 

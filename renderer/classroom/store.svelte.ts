@@ -14,6 +14,8 @@ import { classText } from "../text/classroom.ts";
 import { LearnStore } from "../views/learn/store.svelte.ts";
 
 const t = classText.classes;
+/** Reading a small file is mostly waiting. */
+const FILES_AT_ONCE = 10;
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 function base64Of(blob: Blob): Promise<string> {
@@ -103,24 +105,27 @@ export class ClassroomStore {
   }
 
   async #collect(): Promise<void> {
-    const { tooLarge, unreadable } = classText.overview;
     const skipped: string[] = [];
     this.collecting = { done: 0, all: this.#waiting.length };
-    for (let file = this.#waiting.shift(); file !== undefined; file = this.#waiting.shift()) {
-      try {
-        if (file.size > RESULTS_BYTES_MAX) skipped.push(tooLarge(file.name));
-        else
-          skipped.push(
-            ...(await this.#app.lab.call("class.collect", { file: file.name, data: await base64Of(file) })).problems,
-          );
-      } catch (error) {
-        skipped.push(unreadable(file.name, messageOf(error)));
-      }
-      this.collecting.done++;
+    while (this.#waiting.length > 0) {
+      const problems = await Promise.all(this.#waiting.splice(0, FILES_AT_ONCE).map((file) => this.#send(file)));
+      skipped.push(...problems.flat());
+      this.collecting.done += problems.length;
       if (this.#waiting.length === 0) await this.load();
     }
     this.skipped = skipped;
     this.collecting = null;
+  }
+
+  /** @returns what could not be read */
+  async #send(file: File): Promise<readonly string[]> {
+    const { tooLarge, unreadable } = classText.overview;
+    if (file.size > RESULTS_BYTES_MAX) return [tooLarge(file.name)];
+    try {
+      return (await this.#app.lab.call("class.collect", { file: file.name, data: await base64Of(file) })).problems;
+    } catch (error) {
+      return [unreadable(file.name, messageOf(error))];
+    }
   }
 
   choose(name: string): Promise<void> {
