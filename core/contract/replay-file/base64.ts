@@ -9,6 +9,13 @@ export function base64Of(bytes: Uint8Array): string {
   return text;
 }
 
+const decoder = new TextDecoder();
+
 /** Bytes that are not UTF-8 become U+FFFD. */
-export const textOf = (base64: string): string =>
-  new TextDecoder().decode(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)));
+export function textOf(base64: string): string {
+  const binary = atob(base64);
+  const bytes = new Uint8Array(binary.length);
+  // `Uint8Array.from` with a function takes many times as long, and closing a lab decodes all its values.
+  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
+  return decoder.decode(bytes);
+}

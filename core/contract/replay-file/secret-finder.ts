@@ -52,6 +52,7 @@ const BASE64 = /[A-Za-z\d+/]{60,}(?:\n[ >]{0,32}[A-Za-z\d+/]+(?==*$))+={0,2}|[A-
 const KEY_CHARS_MIN = 40;
 /** Two fifths of random Base64 are capitals, and far fewer of a path or a field's name. */
 const CAPITALS_SHARE_MIN = 0.17;
+const JUDGED_MAX = 10_000;
 
 export const unquoted = (word: string): string =>
   word.replace(/"((?:[^"\\]|\\.)*)"?|'([^']*)'?/gs, (_, double?: string, single?: string) =>
@@ -78,9 +79,12 @@ export class SecretFinder {
   readonly #known = new Set<string>();
   /** the lengths of the known values, by their first characters */
   readonly #lengths = new Map<string, Set<number>>();
+  /** The results of `#encodesSecret`. Most field names look like Base64, and they recur in every object. */
+  readonly #judged = new Map<string, boolean>();
 
   /** From now on, finds this value anywhere. If it is text in Base64, finds that text too. */
   learn(value: string): void {
+    this.#judged.clear();
     const plain = decoded(value);
     const forms = /[\ufffd\x00-\x08\x0e-\x1f]/.test(plain) ? [value] : [value, plain];
     for (const line of forms.flatMap((form) => form.match(KNOWN_PART) ?? []).map((one) => one.trim())) {
@@ -116,8 +120,14 @@ export class SecretFinder {
     const capitals = run.replace(/[^A-Z]/g, "").length;
     if (capitals === 0) return false;
     if (run.length >= KEY_CHARS_MIN && capitals >= run.length * CAPITALS_SHARE_MIN && /[a-z]/.test(run)) return true;
-    // Other letters may precede the Base64, as in a path.
-    return [0, 1, 2, 3].some((skipped) => this.find(decoded(run.slice(skipped))).length > 0);
+    let isSecret = this.#judged.get(run);
+    if (isSecret === undefined) {
+      // Other letters may precede the Base64, as in a path.
+      isSecret = [0, 1, 2, 3].some((skipped) => this.find(decoded(run.slice(skipped))).length > 0);
+      if (this.#judged.size >= JUDGED_MAX) this.#judged.clear();
+      this.#judged.set(run, isSecret);
+    }
+    return isSecret;
   }
 
   #findKnown(text: string): Span[] {
