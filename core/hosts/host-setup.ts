@@ -44,6 +44,8 @@ export interface SimulatedHostOptions {
   readonly onUnanswered: (request: UnansweredRequest) => void;
   /** Called when the member's view or a service changes. */
   readonly onChange: () => void;
+  /** Called when pods of applications have started or stopped. */
+  readonly onPodsChange: () => void;
   /** The host begins to shut down, or loses power. */
   readonly onPowerOff: () => void;
   readonly onProcess: (state: ProcessState, text: string) => void;

@@ -107,7 +107,7 @@ export class SimulatedHost implements ShellHost {
     const spawnMember = this.clock.spawner(options.spawnMember);
     this.files = new HostTree(root, (names) => this.proc.refresh(names));
     this.proc = procDirectoryOf(this.files.root, () => this);
-    this.applicationPods = new ApplicationPods(clock, () => options.onChange());
+    this.applicationPods = new ApplicationPods(clock, options.onPodsChange);
     this.apiservers = new HostApiservers(clock, () => options.onChange());
     this.links = new ComponentLinks(hostAddressBook(options.addresses), this.apiservers, options);
     this.addressBook = { ...this.links.book, observer: this.links.sockets.observerFor("client") };

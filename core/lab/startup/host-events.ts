@@ -67,6 +67,10 @@ export function routeHostEvents(parts: EventTargets): HostListener {
       services.reportSoon();
       keeper.changed();
     },
+    podsChanged() {
+      controlPlane.workChanged();
+      keeper.changed();
+    },
     poweredOff(host) {
       // The rules of tc, iptables and nft are in the kernel's memory.
       const own = rulesIn(faults).filter((rule) => rule.host === host);

@@ -75,6 +75,7 @@ export interface HostListener {
   componentFact(host: string, component: ReportingComponent, fact: ComponentFact): void;
   unanswered(host: string, request: UnansweredRequest): void;
   changed(host: SimulatedHost): void;
+  podsChanged(): void;
   poweredOff(host: string): void;
   processTurned(host: string, state: ProcessState, failure: string): void;
 }
@@ -185,6 +186,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
       onComponentFact: (...report) => listeners.forEach((listener) => listener.componentFact(own.host, ...report)),
       onUnanswered: (request) => listeners.forEach((listener) => listener.unanswered(own.host, request)),
       onChange: () => listeners.forEach((listener) => listener.changed(host)),
+      onPodsChange: () => listeners.forEach((listener) => listener.podsChanged()),
       onPowerOff: () => listeners.forEach((listener) => listener.poweredOff(own.host)),
       onProcess: (state, failure) => listeners.forEach((listener) => listener.processTurned(own.host, state, failure)),
       world,

@@ -40,6 +40,10 @@ export class StoredObjects<View> {
     return [...this.stored].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, view]) => view);
   }
 
+  get count(): number {
+    return this.stored.size;
+  }
+
   get isFull(): boolean {
     return this.stored.size >= this.options.most;
   }

@@ -13,6 +13,9 @@ import { Workloads } from "./workloads.ts";
 
 /** Longer than the batches of the API servers, so that a write arrives with its request. */
 const GATHER_MS = 200;
+/** A report reads all pods, and so does the picture. More pods get fewer reports, so a rollout costs linear time. */
+const REST_MS_PER_POD = 1;
+const REST_MS_MAX = 1200;
 
 type Host = Pick<SimulatedHost, "name" | "applicationPods" | "kubeadm">;
 
@@ -43,6 +46,8 @@ export class WorkReporter {
   private readonly stories: Stories;
   private isOn = false;
   private timer: Timer | undefined;
+  /** monotonic ms */
+  private restsUntil = 0;
 
   constructor(
     private readonly options: WorkOptions,
@@ -77,12 +82,15 @@ export class WorkReporter {
   }
 
   reportSoon(): void {
-    if (this.isOn) this.timer ??= this.options.clock.after(GATHER_MS, () => this.reportNow());
+    if (!this.isOn) return;
+    const { clock } = this.options;
+    this.timer ??= clock.after(Math.max(GATHER_MS, this.restsUntil - clock.monotonic()), () => this.reportNow());
   }
 
   private reportNow(): void {
     const { clock, hosts, state } = this.options;
     this.timer = undefined;
+    this.restsUntil = clock.monotonic() + Math.min(REST_MS_MAX, REST_MS_PER_POD * this.workloads.podCount);
     // The story of a drill's scripts would give the cause away.
     if (state().lab.concealed === true) this.stories.forget();
     const { story, isSettled } = this.stories.tell(clock.now());

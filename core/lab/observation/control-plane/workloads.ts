@@ -202,6 +202,10 @@ export class Workloads {
     this.stored = [...this.workloads, this.pods, this.nodes];
   }
 
+  get podCount(): number {
+    return this.pods.count;
+  }
+
   /** @param running the pods that run on the hosts */
   view(
     hostOfNode: (node: string) => string,
