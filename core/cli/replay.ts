@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { formatBytes, plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
-import { readPackedSegment } from "../contract/recording/file.ts";
+import { readPackedSegment, readPackedTerminals } from "../contract/recording/file.ts";
 import { NOTE_CHARS_MAX } from "../contract/recording/facts.ts";
 import { closedPeriodsOf, OpenTime } from "../contract/recording/open-time.ts";
 import type { Progress } from "../contract/recording/range.ts";
@@ -77,7 +77,11 @@ async function writeReplay(input: CommandInput, line: ProgressLine, signal: Abor
       `--from is after the end: the recording has ${seconds(time.between(facts.from, facts.to))}`,
     );
   const page = await makeReplay(
-    { span: async () => recording, read: (id) => readPackedSegment(recording.packedSegment(id), recording.file) },
+    {
+      span: async () => recording,
+      read: (id) => readPackedSegment(recording.packedSegment(id), recording.file),
+      readTerminals: (id) => readPackedTerminals(recording.packedSegment(id), recording.file),
+    },
     {
       ...facts,
       from,

@@ -1,4 +1,4 @@
-/** `replay` of a full recording and of a tenth. They repeat the recording of a busy kubeadm lab, with new terminal output. */
+/** `replay` of a full recording and of a tenth. They repeat the start of a kubeadm lab's recording, with new terminal output. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
@@ -13,9 +13,7 @@ import { COMMAND_START, PROMPT_START } from "../../../core/contract/terminals/te
 import type { Stopwatch } from "../stopwatch.ts";
 import { times, Varied } from "./varied.ts";
 
-/** The recording's second segment then covers only this work. */
-const WORK = `until kubectl create deployment web --image=nginx:1.27; do sleep 1; done
-for n in {1..30}; do kubectl scale deployment web --replicas=$((n * 7 % 20)); sleep 1; done`;
+const TWO_SITES = new URL("../../../renderer/testing/two-sites.qrec", import.meta.url);
 
 function withCommand({ key, frames }: Segment, varied: Varied): Segment {
   const rows = times(varied.below(200), () => `${varied.name().padEnd(48)}1/1   Running   ${varied.below(60)}s\r\n`);
@@ -24,12 +22,9 @@ function withCommand({ key, frames }: Segment, varied: Varied): Segment {
 }
 
 export async function replay(watch: Stopwatch): Promise<void> {
-  const lab = join(watch.directory, "lab");
-  await watch.time({ args: ["lab", "create", "lab", "--template", "kubeadm", "--labs", watch.directory] });
-  await watch.time({ args: ["sh", "--lab", lab, "-c", WORK] });
-  const recorded = await openRecording(new Uint8Array(readFileSync(join(lab, "history/1.qrec"))), "the history");
+  const recorded = await openRecording(new Uint8Array(readFileSync(TWO_SITES)), "the sample");
   const { keys: _, ...facts } = recorded.facts;
-  const [segment, { from, to }] = [await readPackedSegment(recorded.packedSegment(1), ""), recorded.segments[1]!];
+  const [segment, { from, to }] = [await readPackedSegment(recorded.packedSegment(0), ""), recorded.segments[0]!];
   const varied = new Varied();
   for (const ms of [RECORDING_MS_MAX / 10, RECORDING_MS_MAX]) {
     const segments = await Promise.all(
