@@ -74,6 +74,22 @@ test("reading results shows its progress, and Cancel leaves out the remaining fi
   expect(ui.text("class-overview")).toContain("Clear 1 learner");
 });
 
+test("a large class lists every learner, and a later row gets its cells when it comes into view", async () => {
+  let intersect!: (entries: object[]) => void;
+  vi.stubGlobal("IntersectionObserver", function (callback: typeof intersect) {
+    intersect = callback;
+    return { observe: () => undefined, disconnect: () => undefined };
+  });
+  const rows = Array.from({ length: 300 }, (_, at) => ({ learner: `L${at}`, cells: [{ passed: true, score: "90" }] }));
+  const columns = [{ kind: "drill", name: "nospace", passed: 300 }] as const;
+  const summary = { shown: "", classes: [], notes: [], map: [], failures: [], columns, rows };
+  const ui = await Ui.mount(ClassPanel, backend({ "class.summary": () => summary }));
+  expect(ui.text("class-results")).toMatch(/L0 Passed: 90 .* L298 L299 Passed 300 of 300$/);
+  intersect([{ isIntersecting: true, target: { sectionRowIndex: 299 } }]);
+  await ui.advance();
+  expect(ui.text("class-results")).toContain("L298 L299 Passed: 90");
+});
+
 test("the Learn page lists the exams, and returns to the Class tab after a reload", async () => {
   const ui = await Ui.mount(LearnView, backend());
   expect(ui.text("learn-exams")).toMatch(/Passed: 87% Exam AB-CD/);

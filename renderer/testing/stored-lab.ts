@@ -5,8 +5,8 @@ import type { CommandName, Args, Reply } from "../../core/contract/commands.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import type { LabState } from "../../core/contract/state.ts";
 
-/** A long poll answers with a promise that stays pending. */
-type Replies = { readonly [K in CommandName]?: (args: Args<K>) => Reply<K> | Promise<never> };
+/** A long poll answers with a promise that stays pending, and a slow command with a promise that the test resolves. */
+type Replies = { readonly [K in CommandName]?: (args: Args<K>) => Reply<K> | Promise<Reply<K>> };
 
 export class StoredLab implements LabBackend {
   readonly #listeners = new Set<(frame: ChangesFrame) => void>();
