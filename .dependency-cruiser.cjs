@@ -149,7 +149,7 @@ const may = {
     "programs/kubectl",
     "programs",
   ],
-  "userland/tools/haproxy": ["base/platform", "programs", "kubernetes/settings"],
+  "userland/tools/haproxy": ["base/platform", "base/tls", "programs", "kubernetes/settings"],
   // From the server it needs the label selectors, with which -l filters files.
   "programs/kubectl": ["kubernetes/schema", "kubernetes/server", "base/platform", "base/tls", "programs"],
   "userland/tools/openssl": ["base/platform", "base/tls", "programs"],

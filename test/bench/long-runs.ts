@@ -19,7 +19,8 @@ const WORK = [
   "for n in {1..10}; do kubectl create configmap c$round-$n --from-literal=a=$RANDOM || break 2; sleep 0.5; done",
   "kubectl get pods -A -o wide || break",
   "kubectl delete configmap c$round-{1..10} || break",
-  "if ((round % 20 == 0)); then crictl stop $(crictl ps -q --name kube-scheduler) || break; fi",
+  // The kubelet restarts a container later each time, so the scheduler may not be running.
+  "if ((round % 20 == 0)); then crictl ps -q --name kube-scheduler | xargs -r crictl stop || break; fi",
   "echo finished round $round; sleep 5; done",
 ].join("; ");
 
@@ -65,7 +66,7 @@ function report(figures: Figures, { name, samples, diskSamples }: Run): void {
 async function nextRound(page: Page, after: number): Promise<number> {
   for (let tries = 0; tries < 600; tries++, await sleep(500)) {
     const rounds = (await page.getByTestId("terminal").innerText()).matchAll(/finished round (\d+)/g);
-    const round = Math.max(...rounds.map((match) => Number(match[1])));
+    const round = Math.max(...Array.from(rounds, (match) => Number(match[1])));
     if (round > after) return round;
   }
   throw new Error(`the busy lab has stopped working:\n${await page.getByTestId("terminal").innerText()}`);
