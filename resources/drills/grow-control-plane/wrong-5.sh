@@ -5,6 +5,7 @@ ssh m5 'cat >> /etc/haproxy/haproxy.cfg; systemctl restart haproxy' <<CFG
 listen kubernetes
     bind *:6443
     mode tcp
+    option redispatch
     server m1 m1:6443 check
     server m2 m2:6443
     server m3 m3:6443 check
