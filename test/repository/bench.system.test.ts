@@ -9,7 +9,7 @@ it("the benchmark loads with all that it imports, and names its parts", { timeou
     { encoding: "utf8" },
   );
   expect(stderr).toContain(
-    "--only takes some of single, three, starts, cold, failovers, snapshots, growth, backups, shell, drills, window",
+    "--only takes some of single, three, starts, cold, failovers, snapshots, growth, backups, commands, shell, drills, window, idle, clicks, long-runs",
   );
   expect(status).toBe(1);
 });
