@@ -1,4 +1,4 @@
-/** Progress and Ctrl-C. The inputs are named pipes, so a command is still at work however fast the computer is. */
+/** Progress and Ctrl-C. The inputs are named pipes, so a command is still running however fast the computer is. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
