@@ -7,8 +7,8 @@ import type { Clock } from "../base/platform/clock.ts";
 import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import { executeCommand } from "./commands.ts";
-import type { ChangesFrame, LabBackend } from "../contract/backend.ts";
-import type { CommandName } from "../contract/commands.ts";
+import { type ChangesFrame, CommandError, type LabBackend } from "../contract/backend.ts";
+import { type CommandName, entryOf } from "../contract/commands.ts";
 import type { LabState } from "../contract/state.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import { tryWriting } from "./history/files.ts";
@@ -25,6 +25,7 @@ import { destination } from "../base/platform/confinement/sockets.ts";
 
 const POLL_MS = 50;
 const CLOSE_GRACE_MS = 3000;
+const CLOSED = "this lab is stopped. If it is being saved or cloned, it starts again afterward";
 
 /** @throws LabDirectoryError if the directory is in use or cannot be read */
 export async function createLab(options: LabOptions): Promise<Lab> {
@@ -162,6 +163,10 @@ export class Lab implements LabBackend {
   }
 
   execute(name: CommandName, args: unknown): Promise<unknown> {
+    const entry = entryOf(name);
+    // A window still shows a lab that is closed for a copy. A started member would change the files of that copy.
+    if (this.closing !== undefined && entry.servedBy === "lab" && (entry.changesLab || name === "terminal.open"))
+      return Promise.reject(new CommandError("failed", CLOSED));
     this.onExecute?.(name);
     return executeCommand(this.parts, name, args);
   }

@@ -144,6 +144,40 @@ it.each([
   expect(await window.ask("labs.progress")).toBeNull();
 });
 
+/** Starts to save the running lab, and holds the save once the lab has stopped. */
+async function heldSave(window: TestWindow): Promise<{ saved: Promise<unknown>; release: () => void }> {
+  const { promise: held, resolve: release } = Promise.withResolvers<void>();
+  const original = catalog.save.bind(catalog);
+  const save = vi.spyOn(catalog, "save").mockImplementation((...all) => held.then(() => original(...all)));
+  await expect.poll(() => members.length).toBe(1);
+  const saved = window.ask("labs.save", { id: "~1", stopFirst: true });
+  await expect.poll(() => save.mock.calls.length).toBe(1);
+  return { saved, release };
+}
+
+it("a window that opens during a save cannot change the lab, and then shows the restarted lab", async () => {
+  const { saved, release } = await heldSave(new TestWindow());
+  const reloaded = new TestWindow();
+  await expect(reloaded.ask("member.start", { host: "m1" })).rejects.toThrow("being saved or cloned");
+  await expect(reloaded.ask("fault.heal")).rejects.toThrow("being saved or cloned");
+  await expect(reloaded.ask("terminal.open", { host: "m1", columns: 80, rows: 24 })).rejects.toThrow("being saved");
+  expect(members).toHaveLength(1);
+  release();
+  await saved;
+  await expect.poll(() => manager.first.machine("m1").view().process).toBe("running");
+  await reloaded.ask("member.stop", { host: "m1" });
+  expect(manager.first.machine("m1").view().process).not.toBe("running");
+});
+
+it("exiting cancels a save, and does not restart the lab", async () => {
+  const { saved, release } = await heldSave(new TestWindow());
+  const closed = manager.close();
+  release();
+  await Promise.all([closed, expect(saved).rejects.toThrow("saving the lab was canceled")]);
+  expect(existsSync(catalog.saved) ? readdirSync(catalog.saved) : []).toEqual([]);
+  expect(members).toHaveLength(1);
+});
+
 it("a canceled opening keeps the window's lab, and stops the other lab again", async () => {
   const window = new TestWindow();
   const asked = window.ask("labs.open", { id: catalog.create("second", shape), left: "stops" });

@@ -130,7 +130,12 @@ export class LabManager implements MultiLabBackend {
 
   async close(): Promise<void> {
     this.closed = true;
-    await Promise.all([this.imports.running.cancel(), this.backups.close(), (await this.selfTest)?.close()]);
+    await Promise.all([
+      this.operations.cancel(),
+      this.imports.running.cancel(),
+      this.backups.close(),
+      this.selfTest?.then((selfTest) => selfTest.close()),
+    ]);
     await (await this.drills)?.close();
     await Promise.allSettled(this.queues.values());
     await Promise.all([...this.running.values()].map((lab) => lab.close()));
@@ -283,13 +288,14 @@ export class LabManager implements MultiLabBackend {
     if (!this.running.has(id)) return action();
     if (!stopFirst)
       throw new CommandError("lab-running", "this lab is running: stop it first, or the copy would be inconsistent");
-    const windows = this.shownIn(id);
     await this.running.get(id)!.close();
     try {
       return await action();
     } finally {
-      const again = await this.begin(id);
-      for (const window of windows) window.show(again, id);
+      if (!this.closed) {
+        const again = await this.begin(id);
+        for (const window of this.shownIn(id)) window.show(again, id);
+      }
     }
   }
 
