@@ -101,6 +101,7 @@ const handlers: Handlers<CommandsOf<"lab" | "recording">, [lab: CommandContext]>
   "snapshots.list": (_args, lab) => lab.snapshots.list(),
   "snapshots.inspect": (side, lab) => lab.snapshots.inspect(side),
   "snapshots.save": (side, lab) => lab.snapshots.save(side),
+  "snapshots.cancel": (side, lab) => lab.snapshots.cancel(side),
   "snapshots.restore": (side, lab) => lab.snapshots.restore(side),
   "snapshots.diff": ({ from, to }, lab) => lab.snapshots.diff(from, to),
   "snapshots.rows": (args, lab) => lab.snapshots.rows(args),

@@ -1,6 +1,7 @@
 <!-- Saves a snapshot of one member, as etcdctl does. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { onDestroy, untrack } from "svelte";
+  import type { SnapshotSide } from "../../core/contract/snapshots/state.ts";
   import { bestSource, cautionOf } from "../derive/snapshot-source.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { useApp } from "../state/app.svelte.ts";
@@ -19,6 +20,12 @@
   const caution = $derived(member === undefined ? "" : cautionOf(member, lab.members, leader));
   let path = $state(`/opt/snapshot-${stamp}.db`);
   const attempt = new Attempt();
+  let saving: SnapshotSide | undefined;
+
+  // If the cancellation does not arrive, the snapshot is saved and listed.
+  onDestroy(() => {
+    if (saving !== undefined) lab.call("snapshots.cancel", saving).catch(() => undefined);
+  });
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -27,7 +34,8 @@
       return;
     }
     await attempt.run(async () => {
-      const saved = await lab.call("snapshots.save", { host, path: path.trim() });
+      saving = { host, path: path.trim() };
+      const saved = await lab.call("snapshots.save", saving).finally(() => (saving = undefined));
       preferences.set("view", "snapshots");
       screen.selection = { kind: "snapshot", host, path: saved.path };
       onclose();

@@ -1,7 +1,7 @@
 /** The commands of the Snapshots view. */
 import * as v from "valibot";
 import { integer, listUpTo } from "../../base/schema/fields.ts";
-import { CHANGES_LAB, type CommandTable, READS_LAB, replyOf } from "../command-entry.ts";
+import { CHANGES_LAB, type CommandTable, noReply, READS_LAB, replyOf } from "../command-entry.ts";
 import { etcdKey, hostName, hostNameOrNone, identifier, noArguments, pathText, wholeNumber } from "../fields.ts";
 import { DIFFERENCE_KINDS, type DifferenceRow, type SideValue, type SnapshotDiff, type SnapshotView } from "./state.ts";
 
@@ -22,7 +22,14 @@ export const snapshotCommands = {
   /** Reads one file now, even a member's live database. */
   "snapshots.inspect": { ...READS_LAB, timeout: "long", args: onFile, reply: replyOf<{ snapshot: SnapshotView }>() },
   /** Runs `etcdctl snapshot save PATH` on that host, unless PATH exists. The reply has the path as it is listed. */
-  "snapshots.save": { ...CHANGES_LAB, args: onFile, reply: replyOf<{ output: string; path: string }>() },
+  "snapshots.save": {
+    ...CHANGES_LAB,
+    timeout: "long",
+    args: onFile,
+    reply: replyOf<{ output: string; path: string }>(),
+  },
+  /** Interrupts the save to this path, if there is one. That save fails, and leaves no file. */
+  "snapshots.cancel": { ...READS_LAB, args: onFile, reply: noReply },
   /** Returns the command line that restores this host's member from the file, for the terminal. */
   "snapshots.restore": { ...CHANGES_LAB, args: onFile, reply: replyOf<{ command: string }>() },
   "snapshots.diff": {

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -49,6 +50,24 @@ it("saving replaces no file, and lists the snapshot whatever its name", async ()
   expect(twice.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
   const listed = (await lab.snapshots.list()).snapshots.map(({ path }) => path);
   expect(listed.sort()).toEqual(["/root/backup.db", "/root/backup.txt", "/root/twice.db"]);
+});
+
+it("a canceled save interrupts etcdctl, and can be repeated", async () => {
+  let saves = 0;
+  const lab = await openLab({
+    async etcdctl({ argv, path, signal }) {
+      if (argv[0] !== "snapshot") return 0;
+      if (++saves === 1) return once(signal, "abort").then(() => 5);
+      writeFileSync(path(argv[2]!), "");
+      return 0;
+    },
+  });
+  const side = { host: "m1", path: "/opt/backup.db" };
+  const refused = expect(lab.execute("snapshots.save", side)).rejects.toThrow("saving the snapshot was canceled");
+  await expect.poll(() => saves).toBe(1);
+  await lab.execute("snapshots.cancel", side);
+  await refused;
+  expect(await lab.execute("snapshots.save", side)).toMatchObject({ path: side.path });
 });
 
 it("a file that is still being read when the hosts are rescanned is still verified", async () => {

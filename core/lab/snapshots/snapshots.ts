@@ -72,8 +72,8 @@ export class Snapshots {
   private readonly closing = new AbortController();
   private readonly diffs = new Map<string, KeptDiff>();
   private nextDiff = 1;
-  /** the real paths of the snapshots that are being saved */
-  private readonly saving = new Set<string>();
+  /** the snapshots that are being saved, by their real paths */
+  private readonly saving = new Map<string, AbortController>();
 
   constructor(private readonly options: SnapshotsOptions) {}
 
@@ -124,15 +124,21 @@ export class Snapshots {
         "failed",
         `${path} would not be listed: the search skips etcd's own directories, .part files and very deep directories. Choose another path.`,
       );
-    this.saving.add(real);
-    const output = await this.runSave(machine, path).finally(() => this.saving.delete(real));
+    const canceling = new AbortController();
+    this.saving.set(real, canceling);
+    const output = await this.runSave(machine, path, canceling.signal).finally(() => this.saving.delete(real));
     this.options.onSaved(host, path);
     await this.searching;
     await this.search();
     return { output, path: shown };
   }
 
-  private async runSave(machine: SimulatedHost, path: string): Promise<string> {
+  cancel(side: SnapshotSide): null {
+    this.saving.get(this.real(side))?.abort();
+    return null;
+  }
+
+  private async runSave(machine: SimulatedHost, path: string, canceled: AbortSignal): Promise<string> {
     const { etcdctl } = this.options;
     if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
     const user = this.options.user();
@@ -142,14 +148,13 @@ export class Snapshots {
         etcdctl,
         [...words, "--endpoints", machine.clientUrl, ...accessFlags(machine.access), ...credentials],
         machine,
-        this.closing.signal,
+        AbortSignal.any([this.closing.signal, canceled]),
       );
     // check the member first, because `snapshot save` would wait for it forever
     const status = await run("endpoint", "status");
-    if (status.code !== 0) throw new CommandError("failed", lastWords(status.stderr));
-    const { code, stdout, stderr } = await run("snapshot", "save", path);
-    if (code !== 0) throw new CommandError("failed", lastWords(stderr));
-    return stdout.trim();
+    const { code, stdout, stderr } = status.code === 0 ? await run("snapshot", "save", path) : status;
+    if (code === 0) return stdout.trim();
+    throw new CommandError("failed", canceled.aborted ? "saving the snapshot was canceled" : lastWords(stderr));
   }
 
   /** @throws CommandError */
