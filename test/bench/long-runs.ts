@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { withLabInBrowser } from "../window/lab-in-browser.ts";
 import { type Figures, mean } from "./figures.ts";
-import { ourProcesses, programOf, residentMegabytes } from "./process-figures.ts";
+import { allocatedMegabytes, ourProcesses, programOf, residentMegabytes } from "./process-figures.ts";
 
 const SAMPLE_MS = 15_000;
 /** Memory is averaged over this share of the run, because it rises and falls between garbage collections. */
@@ -12,22 +12,26 @@ const AVERAGED = 1 / 12;
 const TEMPLATE = ["--template", "kubeadm-workers"];
 const VIEWS = ["cluster", "log", "keys", "kubernetes", "members", "watchers", "timeline"];
 
-/** Pods and ConfigMaps come and go, and a scheduler restarts. The last command shows that each round has succeeded. */
-const WORK = [
-  "kubectl create deployment web --image=nginx; round=0; while true; do round=$((round + 1))",
-  "kubectl scale deployment web --replicas=$((round % 2 * 6)) || break",
-  "for n in {1..10}; do kubectl create configmap c$round-$n --from-literal=a=$RANDOM || break 2; sleep 0.5; done",
-  "kubectl get pods -A -o wide || break",
-  "kubectl delete configmap c$round-{1..10} || break",
+/** Pods and ConfigMaps come and go, and a scheduler restarts. The last command shows that the round has succeeded. */
+const ROUND = [
+  "kubectl scale deployment web --replicas=$((round % 2 * 6))",
+  "for n in {1..10}; do kubectl create configmap c$round-$n --from-literal=a=$RANDOM; sleep 0.5; done",
+  "kubectl get pods -A -o wide",
+  "kubectl delete configmap c$round-{1..10}",
   // The kubelet restarts a container later each time, so the scheduler may not be running.
-  "if ((round % 20 == 0)); then crictl ps -q --name kube-scheduler | xargs -r crictl stop || break; fi",
-  "echo finished round $round; sleep 5; done",
+  "if ((round % 20 == 0)); then crictl ps -q --name kube-scheduler | xargs -r crictl stop; fi",
+  "echo finished round $round",
+].join(" && ");
+const WORK = [
+  // The load balancer may start later than the control planes.
+  "until kubectl create deployment web --image=nginx; do sleep 1; done",
+  `round=0; while true; do round=$((round + 1)); ${ROUND}; sleep 5; done`,
 ].join("; ");
 
 interface Run {
   readonly name: string;
   readonly directory: string;
-  /** resident megabytes, by process ID */
+  /** allocated megabytes, by process ID */
   readonly samples: ReadonlyMap<number, number[]>;
   readonly diskSamples: number[];
 }
@@ -38,11 +42,11 @@ function runOf(name: string, directory: string, others?: Run): Run {
 }
 
 function sample({ name, directory, samples, diskSamples }: Run): void {
-  for (const [pid, values] of samples) values.push(residentMegabytes(pid));
+  for (const [pid, values] of samples) values.push(allocatedMegabytes(pid));
   // du fails if a file disappears meanwhile, but still prints the total.
   const blocks = execFileSync("sh", ["-c", 'du -sk "$0" 2>/dev/null || true', directory], { encoding: "utf8" });
   diskSamples.push((Number.parseInt(blocks) * 1024) / 1e6);
-  const shown = [...samples].map(([pid, values]) => `${programOf(pid)} ${values.at(-1)!.toFixed(0)}`);
+  const shown = [...samples].map(([pid, values]) => `${programOf(pid)} ${values.at(-1)!.toFixed(1)}`);
   console.error(`${name}, MB: ${shown.join(", ")}, directory ${diskSamples.at(-1)!.toFixed(0)}`);
 }
 
@@ -54,8 +58,10 @@ function report(figures: Figures, { name, samples, diskSamples }: Run): void {
   for (const [pid, values] of samples) {
     if (values.at(-1) === 0) throw new Error(`process ${pid} of the ${name} has exited during the run`);
     const title = `${name}: ${programOf(pid)}`;
-    const growth = (atEnd(values) / halfway(values) - 1) * 100;
-    figures.note(false, `${title}, resident memory at the end`, "MB", "lower", atEnd(values), largest);
+    // Evicted pages of files would hide growth, so only the allocated memory is compared.
+    const [resident, added] = [residentMegabytes(pid), atEnd(values) - halfway(values)];
+    const growth = (added / (resident - added)) * 100;
+    figures.note(false, `${title}, resident memory at the end`, "MB", "lower", resident, largest);
     figures.note(false, `${title}, growth in the second half`, "%", "lower", growth, largest);
   }
   figures.note(false, `${name}: directory, halfway`, "MB", "lower", halfway(diskSamples));

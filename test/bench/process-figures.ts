@@ -39,6 +39,12 @@ const megabytesIn = (text: string, field: string): number =>
 
 export const residentMegabytes = (pid: number): number => megabytesIn(procFile(pid, "status"), "VmRSS");
 
+/** Without the pages of files, such as the program's code, which the kernel may evict at any time. */
+export const allocatedMegabytes = (pid: number): number => {
+  const status = procFile(pid, "status");
+  return megabytesIn(status, "RssAnon") + megabytesIn(status, "RssShmem") + megabytesIn(status, "VmSwap");
+};
+
 /** The sum of the proportional set sizes, in which a page that the processes share counts once. */
 export const totalMegabytes = (pids: readonly number[]): number =>
   pids.reduce((sum, pid) => sum + megabytesIn(procFile(pid, "smaps_rollup"), "Pss"), 0);
