@@ -1,6 +1,6 @@
 # Checks the etcd backups on one node, and writes the result for that node's node_exporter.
 # Adjust the image, the node and the first three host paths.
-# --pki checks the archive of kubernetes-files-backup.service. Remove it and the volume "pki" unless kubeadm made the cluster.
+# --pki checks the archive of kubernetes-files-backup.service. Remove it and the volume "pki" unless you run that service.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
