@@ -23,8 +23,9 @@ describe.skipIf(!isBuilt)("kubeadm's guide to a virtual IP (npm run build)", { t
     expect(await typed(`OPTION=${option}\n${GUIDE}`)).toMatch(/node\/m4 condition met\n$/);
     await expect.poll(() => typed(log), WAIT).toContain("VRRP_Script(check_apiserver) succeeded");
     await expect.poll(owners, WAIT).toEqual(["m1"]);
-    const { table } = await readSurvival(hosts.lab);
-    expect(table.answer).toBe("The cluster survives the loss of any one host.");
+    await expect
+      .poll(async () => (await readSurvival(hosts.lab)).table.answer, WAIT)
+      .toBe("The cluster survives the loss of any one host.");
 
     await typed("fault power-off m1", "m2");
     await expect
