@@ -24,11 +24,8 @@ export class Keyspace {
   readonly index = new KeyIndex();
   private readonly table = this.index.table;
   private readonly cache: ValueCache;
-  /**
-   * Separate slabs: written records are released with their batch, while one cached pair would retain its whole slab.
-   */
+  /** Written records are released together, with their batch. */
   private readonly written = new RecordSlab();
-  private readonly cached = new RecordSlab();
 
   constructor(
     readonly backend: Backend,
@@ -115,7 +112,10 @@ export class Keyspace {
     const { table } = this;
     const record = readRecord(this.backend, table.mainAt(entry, position), table.subAt(entry, position));
     if (position < table.newest(entry)) return KeyValue.decode(record);
-    const kv = KeyValue.decode(this.cached.copy(record));
+    // Cached pairs are released one by one, so a pair in a shared buffer would retain the bytes of released pairs.
+    const own = Buffer.allocUnsafeSlow(record.length);
+    own.set(record);
+    const kv = KeyValue.decode(own);
     this.cache.hold(entry, kv);
     return kv;
   }

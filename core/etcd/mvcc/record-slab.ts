@@ -1,5 +1,5 @@
 /**
- * A slab allocator for records. Records are long-lived (in the Raft log, the backend's batch and the value cache), so
+ * A slab allocator for records. Records are long-lived (in the Raft log and the backend's batch), so
  * they must not pin pooled buffers or whole network chunks. A separate buffer for each would cost more than the size of
  * most records.
  */

@@ -3,7 +3,7 @@ import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { KeyTable } from "./keys/key-table.ts";
 import { ValueCache } from "./value-cache.ts";
 
-/** Each pair costs 400. */
+/** Each pair costs 550. */
 function cacheOf(budget: number, keys: number) {
   const table = new KeyTable();
   const cache = new ValueCache(table, budget);
@@ -16,7 +16,7 @@ function cacheOf(budget: number, keys: number) {
 }
 
 it("holds as many pairs as its budget allows, and keeps used ones longer", () => {
-  const { cache, entries, hold, held } = cacheOf(1250, 6);
+  const { cache, entries, hold, held } = cacheOf(1700, 6);
   for (const number of [0, 1, 2]) hold(number);
   expect(cache.get(entries[0]!)?.version).toBe(0);
   hold(3);
@@ -27,14 +27,14 @@ it("holds as many pairs as its budget allows, and keeps used ones longer", () =>
 });
 
 it("does not cache a pair larger than its budget, and evicts nothing for it", () => {
-  const { hold, held } = cacheOf(500, 2);
+  const { hold, held } = cacheOf(650, 2);
   hold(0);
   hold(1, 1000);
   expect(held()).toEqual([0]);
 });
 
 it("returns the right pair for each entry after any insertions and evictions", () => {
-  const { cache, entries, hold, held } = cacheOf(40_000, 300);
+  const { cache, entries, hold, held } = cacheOf(55_000, 300);
   for (let step = 0; step < 20_000; step++) {
     const number = (Math.imul(step, 0x9e_37_79_b1) >>> 8) % entries.length;
     const pair = cache.get(entries[number]!);

@@ -6,8 +6,8 @@
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { Entry, KeyTable } from "./keys/key-table.ts";
 
-/** The approximate overhead of a cached pair's objects and views. */
-const OVERHEAD_BYTES = 300;
+/** The approximate overhead of a cached pair's objects, buffer and views. */
+const OVERHEAD_BYTES = 450;
 
 interface Held {
   readonly entry: Entry;
