@@ -7,8 +7,6 @@ import { type Figures, mean } from "./figures.ts";
 import { allocatedMegabytes, ourProcesses, programOf, residentMegabytes } from "./process-figures.ts";
 
 const SAMPLE_MS = 15_000;
-/** Memory is averaged over this share of the run, because it rises and falls between garbage collections. */
-const AVERAGED = 1 / 12;
 const TEMPLATE = ["--template", "kubeadm-workers"];
 const VIEWS = ["cluster", "log", "keys", "kubernetes", "members", "watchers", "timeline"];
 
@@ -50,22 +48,28 @@ function sample({ name, directory, samples, diskSamples }: Run): void {
   console.error(`${name}, MB: ${shown.join(", ")}, directory ${diskSamples.at(-1)!.toFixed(0)}`);
 }
 
+/** The rise of a least-squares line through the values, which rise and fall between garbage collections. */
+function riseOf(values: readonly number[]): number {
+  const middle = (values.length - 1) / 2;
+  const slope =
+    mean(values.map((value, at) => (at - middle) * value)) / mean(values.map((_, at) => (at - middle) ** 2));
+  return slope * values.length;
+}
+
 function report(figures: Figures, { name, samples, diskSamples }: Run): void {
-  const count = Math.ceil(diskSamples.length * AVERAGED);
-  const halfway = (values: number[]): number => mean(values.slice(0, values.length / 2).slice(-count));
-  const atEnd = (values: number[]): number => mean(values.slice(-count));
+  const halfway = Math.floor(diskSamples.length / 2);
   const largest = (values: readonly number[]): number => Math.max(...values);
   for (const [pid, values] of samples) {
     if (values.at(-1) === 0) throw new Error(`process ${pid} of the ${name} has exited during the run`);
     const title = `${name}: ${programOf(pid)}`;
     // Evicted pages of files would hide growth, so only the allocated memory is compared.
-    const [resident, added] = [residentMegabytes(pid), atEnd(values) - halfway(values)];
+    const [resident, added] = [residentMegabytes(pid), riseOf(values.slice(halfway))];
     const growth = (added / (resident - added)) * 100;
     figures.note(false, `${title}, resident memory at the end`, "MB", "lower", resident, largest);
     figures.note(false, `${title}, growth in the second half`, "%", "lower", growth, largest);
   }
-  figures.note(false, `${name}: directory, halfway`, "MB", "lower", halfway(diskSamples));
-  figures.note(false, `${name}: directory, at the end`, "MB", "lower", atEnd(diskSamples));
+  figures.note(false, `${name}: directory, halfway`, "MB", "lower", diskSamples[halfway]!);
+  figures.note(false, `${name}: directory, at the end`, "MB", "lower", diskSamples.at(-1)!);
 }
 
 /** Fails unless the terminal shows a later round. */
