@@ -64,6 +64,11 @@ describe("the draw", () => {
     });
     expect(new Set(kinds)).toEqual(new Set(["distraction", "pair"]));
   });
+
+  it("adds only a distraction to a member that never started, because a second incident could cost the quorum", () => {
+    const draws = seeds.map((seed) => draw(seed, 2)).filter((names) => names.includes("etcd-member-never-started"));
+    expect(new Set(draws.map((names) => entries.get(names[1]!)!.harmless))).toEqual(new Set([true]));
+  });
 });
 
 describe("an incident's directory", () => {

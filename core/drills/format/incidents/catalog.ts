@@ -97,12 +97,15 @@ export class IncidentCatalog extends Material {
     if (main === undefined) throw new RangeError(`no incident fits the layout ${layout}`);
     if (count === 1) return [main.name];
     const canBeOnWorker = ({ role }: IncidentEntry): boolean => role === "worker" || role === "node";
+    // A worker concerns etcd only as a further member. Together with a failed control-plane node, it would cost the quorum.
+    const addsMember = (one: IncidentEntry): boolean => canBeOnWorker(one) && one.component === "etcd";
     const second =
-      hashOf(seed, "") % DISTRACTED === 0
+      hashOf(seed, "") % DISTRACTED === 0 || addsMember(main)
         ? first(({ harmless }) => harmless)
         : first(
             (one) =>
               !one.harmless &&
+              !addsMember(one) &&
               one.name !== main.name &&
               (main.role === "worker" ? one.role !== "worker" : canBeOnWorker(one)),
           );
