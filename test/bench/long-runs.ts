@@ -7,6 +7,7 @@ import { type Figures, mean } from "./figures.ts";
 import { allocatedMegabytes, ourProcesses, programOf, residentMegabytes } from "./process-figures.ts";
 
 const SAMPLE_MS = 15_000;
+const ROUND_SECONDS = 20;
 const TEMPLATE = ["--template", "kubeadm-workers"];
 const VIEWS = ["cluster", "log", "keys", "kubernetes", "members", "watchers", "timeline"];
 
@@ -23,7 +24,8 @@ const ROUND = [
 const WORK = [
   // The load balancer may start later than the control planes.
   "until kubectl create deployment web --image=nginx; do sleep 1; done",
-  `round=0; while true; do round=$((round + 1)); ${ROUND}; sleep 5; done`,
+  // Memory follows the rate of work, so a round must not become shorter when the computer has more time to spare.
+  `round=0; while true; do round=$((round + 1)); sleep ${ROUND_SECONDS} & ${ROUND}; wait; done`,
 ].join("; ");
 
 interface Run {
@@ -64,7 +66,7 @@ function report(figures: Figures, { name, samples, diskSamples }: Run): void {
     const title = `${name}: ${programOf(pid)}`;
     // Evicted pages of files would hide growth, so only the allocated memory is compared.
     const [resident, added] = [residentMegabytes(pid), riseOf(values.slice(halfway))];
-    const growth = (added / (resident - added)) * 100;
+    const growth = Number(((added / (resident - added)) * 100).toFixed(1));
     figures.note(false, `${title}, resident memory at the end`, "MB", "lower", resident, largest);
     figures.note(false, `${title}, growth in the second half`, "%", "lower", growth, largest);
   }
