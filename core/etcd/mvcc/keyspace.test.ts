@@ -7,7 +7,7 @@ it("a cached pair does not retain the bytes of pairs that were replaced", () => 
   const keyspace = new Keyspace(new MemoryBackend(), 1024 * 1024);
   let revision = 1;
   const get = (key: string) =>
-    keyspace.range(Buffer.from(key), EMPTY, revision, { limit: 0, countOnly: false }).kvs[0]!;
+    keyspace.range(Buffer.from(key), EMPTY, revision, { limit: 0, revision: 0, countOnly: false }).kvs[0]!;
   const putAndGet = (key: string, bytes: number) => {
     keyspace.put(Buffer.from(key), Buffer.alloc(bytes), 0n, ++revision, 0);
     return get(key);
