@@ -22,10 +22,11 @@ const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
 const ONE_HELPER = "--v8-pool-size=1";
 
 /**
- * By default V8 lets the heap grow to four times the live data, and garbage keeps its buffers meanwhile. These flags
- * cost 20 ms per start, because Node's built-in code cache was made with other flags.
+ * By default V8 lets the heap grow to four times the live data, and garbage keeps its buffers meanwhile. After a burst,
+ * the young generation also stays at twice the semi-space for minutes. These flags cost 20 ms per start, because Node's
+ * built-in code cache was made with other flags.
  */
-const SMALL_HEAP = ["--heap-growing-percent=20", "--max-semi-space-size=8"];
+const SMALL_HEAP = ["--heap-growing-percent=20", "--max-semi-space-size=4"];
 
 /**
  * @param {string} name of the script in ../lib, without .js
