@@ -11,7 +11,7 @@ import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 import { LAB_TEMPLATES } from "../../core/contract/labs/state.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
 import { virtualIpsOf } from "../../renderer/derive/virtual-ips.ts";
-import { podsOf } from "../../renderer/views/control-plane/pods.ts";
+import { type DrawnPod, podsOf } from "../../renderer/views/control-plane/pods.ts";
 import { linkKey, linksOf, peerLinksOf } from "../../renderer/views/control-plane/topology.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
@@ -26,6 +26,10 @@ const PORTS: Partial<Record<Endpoint["name"], number>> = {
   "kube-apiserver": 6443,
   haproxy: shape.virtualIp ? 8443 : 6443,
 };
+
+/** A pod that was deleted before it started is terminating too, but has no sandbox. */
+const isDrawnWithSandbox = ({ state, stored }: DrawnPod): boolean =>
+  state === "stopping" ? stored!.runs : state === "running" || state === "unstored";
 
 describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { timeout: 600_000 }, () => {
   const hosts = new EmptyHosts();
@@ -63,7 +67,8 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
   /** @returns the pods that this API server has in etcd; undefined if it cannot read them */
   async function podsAt(host: string): Promise<string[] | undefined> {
     if (!isOn(host)) return undefined;
-    const path = "{range .items[*]}{.metadata.name} {.spec.nodeName} {.status.phase},{end}";
+    const path =
+      "{range .items[*]}{.metadata.name} {.spec.nodeName} {.status.phase} {.metadata.deletionTimestamp},{end}";
     const output = await typed(
       `kubectl --server https://${host}:6443 --request-timeout=3s get pods -o jsonpath='${path}'`,
       host,
@@ -73,6 +78,7 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
       : output
           .split(",")
           .filter((line) => line !== "")
+          .map((line) => line.replace(/\S+Z$/, "terminating"))
           .sort();
   }
 
@@ -115,9 +121,7 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
             host,
           )
         : "";
-      const drawn = pods().filter(
-        (pod) => pod.host === host && ["running", "stopping", "unstored"].includes(pod.state),
-      );
+      const drawn = pods().filter((pod) => pod.host === host && isDrawnWithSandbox(pod));
       compare(
         `pods on ${host}`,
         drawn.map(({ name }) => name).sort(),
@@ -128,7 +132,7 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
       );
     }
     const stored = pods().flatMap(({ stored: pod }) =>
-      pod === undefined ? [] : [`${pod.name} ${pod.node} ${pod.phase}`],
+      pod === undefined ? [] : [`${pod.name} ${pod.node} ${pod.phase} ${pod.terminating ? "terminating" : ""}`],
     );
     for (const [host, answer] of served)
       if (answer !== undefined) compare(`stored pods, asked on ${host}`, stored.sort(), answer);
@@ -230,6 +234,17 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
       await typed(applied.at(-1)!, HOSTS.find(isOn));
       await expect.poll(differences, { ...WAIT, message: `PICTURE_FROM=${seed}: ${applied.join("; ")}` }).toEqual([]);
     }
+  });
+
+  it("shows a pod as terminating if it is deleted before its unreachable kubelet has started it", async () => {
+    await heal();
+    await must("fault isolate m5 kubelet");
+    await change(`kubectl run web-late --image=nginx --overrides='{"spec":{"nodeName":"m5"}}'`);
+    await change("kubectl delete pod web-late --wait=false");
+    await expect
+      .poll(() => pods().find(({ name }) => name === "web-late"), WAIT)
+      .toMatchObject({ host: "m5", state: "stopping", stored: { runs: false } });
+    await expect.poll(differences, WAIT).toEqual([]);
   });
 
   it("shows that pods outlive a lost quorum, and that a dead node's pods are still Running in the API", async () => {
