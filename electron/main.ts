@@ -186,8 +186,8 @@ if (app.requestSingleInstanceLock(first)) {
   app.on("session-created", (session) => session.setSpellCheckerLanguages([]));
   let turn = app.whenReady().then(() => {
     setMenu(openFiles);
-    // Replaces Electron's error dialog, which would block the event loop and with it the labs.
     limitHeapGrowth();
+    // Replaces Electron's error dialog, which would block the event loop and with it the labs.
     surviveUncaughtErrors((stack) => {
       process.stderr.write(`${stack}\n`);
       void showError(
