@@ -65,7 +65,7 @@ export function launcherText(name, options = {}) {
   // A program that sees only a host's files uses the cache of the same program outside.
   const saves = keeps ? "build" : modulesFrom !== undefined ? "never" : server ? "server" : "command";
   return `${exports.length > 0 ? "" : firstLines(nodeFlags, server ? ONE_ARENA : "")}"use strict";
-${signals ? NOTING : ""}${keeps ? FIXED_FLAGS : ""}const { readFileSync } = require("node:fs");
+${signals ? NOTING : ""}const { readFileSync } = require("node:fs");
 const { dirname, join } = require("node:path");
 const { Script } = require("node:vm");
 const { crc32 } = require("node:zlib");
@@ -96,9 +96,6 @@ function requirePart(id) {
 ${modulesFrom === undefined ? "" : `for (const [id, exports] of load(${JSON.stringify(modulesFrom)}).modules()) parts.set(id, exports);\n`}const loaded = load(${JSON.stringify(name)});
 ${calls === undefined ? "" : `loaded.${calls}();\n`}${exports.map((key) => `exports.${key} = loaded.${key};\n`).join("")}`;
 }
-
-/** A cache records the flags at the time of writing, and V8 rejects that cache in a process that starts with other flags. */
-const FIXED_FLAGS = `require("node:v8").setFlagsFromString = () => {};\n`;
 
 const NOTING = `const told = (globalThis[Symbol.for("quorum-lab.signals")] = []);
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => told.push(signal));

@@ -1,5 +1,4 @@
 /** quorum-lab start: runs the lab and serves its UI on a loopback port, until interrupted. */
-import { limitHeapGrowth } from "../base/platform/node/heap-growth.ts";
 import { surviveUncaughtErrors } from "../base/platform/node/uncaught-errors.ts";
 import { serveUi } from "../lab/ui-server/serve-ui.ts";
 import { spawnNodeMember } from "../lab/index.ts";
@@ -24,7 +23,6 @@ export async function serveApp(
     spawnMember: spawnNodeMember,
   });
   const lab = manager.first;
-  limitHeapGrowth();
   let code = 0;
   surviveUncaughtErrors((stack) => {
     code = 1;

@@ -119,14 +119,6 @@ describe("a program's code cache", () => {
     expect(run()).toBe("one");
   });
 
-  test("is used although the program changed a flag of V8 during the build", () => {
-    const setsFlag = (word: string) =>
-      script(`require("node:v8").setFlagsFromString("--heap-growing-percent=20");process.stdout.write("${word}")`);
-    make(setsFlag("one"));
-    swapSource(setsFlag("two"));
-    expect(run()).toBe("one");
-  });
-
   test("is also used for separately loaded parts", () => {
     make(script('process.stdout.write(require("part").word+require("part").times);'), { parts: ["part"] });
     write(
