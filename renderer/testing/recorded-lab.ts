@@ -15,7 +15,7 @@ import {
   SAMPLES_RECORDED,
   TRACES_RECORDED,
 } from "../../core/contract/recording/state.ts";
-import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
+import { packQuickly } from "../../core/lab/recording/pack-quickly.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
@@ -108,7 +108,7 @@ export class RecordedLab implements LabBackend {
       clock: { ...nodeClock, now: this.#now },
       state: () => this.state,
       ...(options.answers === false ? {} : { answers: () => this.#answers() }),
-      deflate: deflateQuickly,
+      pack: packQuickly,
     });
     if (options.empty !== true) fillKeys(this.keys, options.keys ?? 0);
     const { live = true, stepsPerFrame = 1 } = options;

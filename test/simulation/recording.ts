@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
 import { writeFileParts } from "../../core/contract/recording/file.ts";
 import type { MemberView, RaftView } from "../../core/contract/members/state.ts";
-import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
+import { packQuickly } from "../../core/lab/recording/pack-quickly.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
 import { RaftRequestTraces } from "../../core/lab/observation/request-traces.ts";
 import { Telemetry } from "../../core/lab/observation/telemetry.ts";
@@ -46,7 +46,7 @@ export class Recording implements WorldListener {
       services: [],
       terminals: [],
     });
-    const recorder = new Recorder({ clock, state: () => feed.state, deflate: deflateQuickly });
+    const recorder = new Recorder({ clock, state: () => feed.state, pack: packQuickly });
     feed.record((frame) => recorder.take(frame));
     const hostOf = (id: string): string | undefined => [...this.views.values()].find((view) => view.id === id)?.host;
     const timeline = new Timeline(1, (event) => feed.event(event), { hostOf, shownOn: (_, text) => text });

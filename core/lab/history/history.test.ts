@@ -136,6 +136,28 @@ describe("a lab's history", { timeout: 60_000 }, () => {
     expect(eventsOf(await open("one"))).toContain(CUT);
   });
 
+  it("reads a closed segment from its file, and says why if the file is missing", async () => {
+    const { lab, at } = await incident();
+    const path = pathOf("one", "run/history/1.gz");
+    await expect.poll(() => existsSync(path)).toBe(true);
+    expect((await recordedStateAt(lab, at)).faults).toMatchObject([{ text: CUT }]);
+    rmSync(path);
+    await expect(lab.seen.recorder.read(1)).rejects.toThrow(
+      "this part of the recording cannot be read from run/history: no such file or directory",
+    );
+  });
+
+  it("keeps a closed segment in memory if its file cannot be written", async () => {
+    const lab = await open(catalog.create("one", { ...PLAIN_SHAPE, voters: 2 }));
+    lab.faults.link("m1", "m2", "cut", 0);
+    lab.snapshot();
+    const at = clock.now();
+    rmSync(pathOf("one", "run/history"), { recursive: true });
+    await lab.seen.recorder.finish();
+    expect(existsSync(pathOf("one", "run/history"))).toBe(false);
+    expect((await recordedStateAt(lab, at)).faults).toMatchObject([{ text: CUT }]);
+  });
+
   it("has at most 100 recordings when the lab opens", async () => {
     await (await incident()).lab.close();
     for (let number = 2; number <= 120; number++) writeFileSync(pathOf("one", `history/${number}.qrec`), "");

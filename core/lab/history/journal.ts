@@ -2,17 +2,26 @@
  * The recording of an open lab, written as it happens so that it survives a kill. The open segment is a file of JSON
  * lines, and a sealed segment is compressed. Nothing is hidden yet, so these files never leave the lab.
  */
-import { appendFileSync, rmSync } from "node:fs";
+import { appendFileSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { SchemaError, validate } from "../../base/schema/validate.ts";
+import { CommandError } from "../../contract/backend.ts";
 import { readSegment } from "../../contract/recording/file.ts";
 import { keyFacts, type KeyFacts } from "../../contract/recording/keys.ts";
 import { pack, readMember, RecordingError, unpack } from "../../contract/recording/pack.ts";
 import type { Segment } from "../../contract/recording/state.ts";
-import { hasDirectory, JOURNAL, makeDirectory, type NumberedFile, numberedFiles, tryWriting } from "./files.ts";
+import {
+  hasDirectory,
+  JOURNAL,
+  makeDirectory,
+  type NumberedFile,
+  numberedFiles,
+  problemOf,
+  tryWriting,
+} from "./files.ts";
 
 const OPEN = ".jsonl";
 const SEALED = ".gz";
@@ -37,11 +46,21 @@ export class JournalWriter {
     if (!tryWriting(() => appendFileSync(this.pathOf(id, OPEN), `${line}\n`, { mode: 0o600 }))) this.interrupted = id;
   }
 
-  seal(id: number, packed: Buffer): void {
-    tryWriting(() => {
+  /** @returns whether it was written */
+  seal(id: number, packed: Buffer): boolean {
+    return tryWriting(() => {
       replaceFile(this.pathOf(id, SEALED), packed, 0o600);
       rmSync(this.pathOf(id, OPEN), { force: true });
     });
+  }
+
+  /** @throws CommandError "gone" */
+  readSealed(id: number): Buffer {
+    try {
+      return readFileSync(this.pathOf(id, SEALED));
+    } catch (error) {
+      throw new CommandError("gone", `this part of the recording cannot be read from ${JOURNAL}: ${problemOf(error)}`);
+    }
   }
 
   drop(id: number): void {

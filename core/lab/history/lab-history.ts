@@ -4,9 +4,9 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { MEBIBYTE } from "../../base/platform/node/input-file.ts";
 import { roughDuration } from "../../base/text/duration.ts";
 import type { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
-import { pack } from "../../contract/recording/pack.ts";
 import { TIMELINE_WINDOW, type TimelineEvent } from "../../contract/timeline/state.ts";
 import type { LabFile } from "../library/lab-file.ts";
+import { packQuickly } from "../recording/pack-quickly.ts";
 import type { EarlierRun, Recorder, SegmentSink } from "../recording/recorder.ts";
 import { problemOf, tryWriting } from "./files.ts";
 import { JournalWriter, removeJournal } from "./journal.ts";
@@ -100,8 +100,12 @@ export class LabHistory implements SegmentSink {
     if (!this.isClosed) this.journal.append(id, line);
   }
 
-  sealed(id: number, packed: Buffer): void {
-    this.journal.seal(id, packed);
+  sealed(id: number, packed: Buffer): boolean {
+    return this.journal.seal(id, packed);
+  }
+
+  read(id: number): Buffer {
+    return this.journal.readSealed(id);
   }
 
   dropped(id: number): void {
@@ -144,7 +148,7 @@ export class LabHistory implements SegmentSink {
     let after: string | null = null;
     do {
       const { text, next } = book.lines({ from, to, after, values, charsMax: PART_CHARS });
-      parts.push(await pack(text));
+      parts.push(await packQuickly(text));
       after = next;
     } while (after !== null);
     await this.journal.setKeys({ facts, parts });

@@ -9,7 +9,7 @@ import type { LabState } from "../../contract/state.ts";
 import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import type { LabHistory } from "../history/lab-history.ts";
 import { MeterHistory } from "../member-page/meter-history.ts";
-import { deflateQuickly } from "../recording/deflate.ts";
+import { packQuickly } from "../recording/pack-quickly.ts";
 import { Recorder } from "../recording/recorder.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { Concealment } from "./concealment.ts";
@@ -44,7 +44,7 @@ export class Observation {
     this.feed = new ChangeFeed(clock, { ...begin, timeline });
     this.timeline = new Timeline((timeline.at(-1)?.id ?? 0) + 1, (event) => this.feed.event(event), hosts);
     this.recorder = new Recorder(
-      { clock, state: () => this.feed.state, answers: () => this.answers(), deflate: deflateQuickly, sink: history },
+      { clock, state: () => this.feed.state, answers: () => this.answers(), pack: packQuickly, sink: history },
       history?.earlier.splice(0),
     );
     this.feed.record((frame) => this.recorder.take(frame));

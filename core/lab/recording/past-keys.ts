@@ -2,14 +2,12 @@
  * The store's contents at a past time. The key change log has them even after a restore. What it lacks (periods without
  * a window, long values, older history) is read from the store by revision.
  */
-import { crc32 } from "node:zlib";
 import { CommandError } from "../../contract/backend.ts";
 import type { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
 import type { Args, Reply } from "../../contract/commands.ts";
-import { wrapMember } from "../../contract/recording/pack.ts";
 import type { KnownSize } from "../keys/key-list.ts";
 import type { Keys } from "../keys/keys.ts";
-import { deflateQuickly } from "./deflate.ts";
+import { packQuickly } from "./pack-quickly.ts";
 
 /** Approximate characters of JSON in one part of a file. */
 const PART_CHARS = 2_000_000;
@@ -56,10 +54,7 @@ export class PastKeys {
 
   async read({ from, to, after, values }: Args<"recording.keys.read">): Promise<Reply<"recording.keys.read">> {
     const { text, next } = this.book.lines({ from, to, after, values, charsMax: PART_CHARS });
-    const bytes = Buffer.from(text);
-    const packed = Buffer.from(wrapMember(await deflateQuickly(bytes), crc32(bytes), bytes.length).buffer).toString(
-      "base64",
-    );
+    const packed = (await packQuickly(text)).toString("base64");
     return { packed, next, facts: this.book.factsOf(from, to) };
   }
 

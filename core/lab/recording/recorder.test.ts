@@ -11,7 +11,7 @@ import { reduce } from "../../contract/reduce.ts";
 import { Replay } from "../../contract/recording/replay.ts";
 import type { LabState } from "../../contract/state.ts";
 import type { WatchingView } from "../../contract/watching/state.ts";
-import { deflateQuickly } from "./deflate.ts";
+import { packQuickly } from "./pack-quickly.ts";
 import { Recorder, type RecorderOptions } from "./recorder.ts";
 import { openRecordingFile } from "./recording-backend.ts";
 
@@ -36,7 +36,7 @@ class Reported {
 
   constructor(options: Partial<RecorderOptions> = {}) {
     const clock = { now: () => this.at, monotonic: () => this.at, after: () => ({ cancel: () => undefined }) };
-    this.recorder = new Recorder({ clock, state: () => this.state, deflate: deflateQuickly, ...options });
+    this.recorder = new Recorder({ clock, state: () => this.state, pack: packQuickly, ...options });
   }
 
   frame(...changes: Change[]): void {
@@ -173,7 +173,7 @@ describe("the recorder", () => {
   test("data that cannot be compressed is omitted without other effects", async () => {
     let fail = false;
     const reported = new Reported({
-      deflate: (bytes) => (fail ? Promise.reject(new Error("no memory")) : deflateQuickly(bytes)),
+      pack: (text) => (fail ? Promise.reject(new Error("no memory")) : packQuickly(text)),
     });
     for (let at = 0; at < 400; at++) {
       fail = reported.at >= 1_015_000 && reported.at < 1_032_000;

@@ -1,13 +1,11 @@
 /**
- * Records a lab's last minutes in bounded memory, as segments that start with the full state and continue with changes.
+ * Records a lab's last minutes in bounded space, as segments that start with the full state and continue with changes.
  * A full segment is compressed off the event loop. The oldest segments are dropped when the size or time limit is
  * exceeded. The time for which the lab was closed does not count.
  */
-import { crc32 } from "node:zlib";
 import type { Clock } from "../../base/platform/clock.ts";
 import { type ChangesFrame, CommandError } from "../../contract/backend.ts";
 import { isRecordedChange, type RecordedChange } from "../../contract/changes.ts";
-import { wrapMember } from "../../contract/recording/pack.ts";
 import {
   type RecordedReplies,
   NO_VIEWS,
@@ -38,7 +36,9 @@ const SLACK_MS = 500;
 /** Is told of every change to the segments. */
 export interface SegmentSink {
   appended(id: number, line: string): void;
-  sealed(id: number, packed: Buffer): void;
+  /** @returns whether `read` can return it, so that the recorder need not keep it in memory */
+  sealed(id: number, packed: Buffer): boolean;
+  read(id: number): Buffer;
   dropped(id: number): void;
 }
 
@@ -55,12 +55,21 @@ export interface RecorderOptions {
   readonly state: () => LabState;
   /** returns the current traces and samples; if absent, they are not recorded */
   readonly answers?: () => RecordedReplies;
-  /** raw deflate (RFC 1951); a rejection loses only that segment */
-  readonly deflate: (bytes: Buffer) => Promise<Buffer>;
+  /** makes a gzip member; a rejection loses only that segment */
+  readonly pack: (text: string) => Promise<Buffer>;
   readonly sink?: SegmentSink | undefined;
   readonly bytesMax?: number;
   readonly msMax?: number;
 }
+
+/** A compressed segment, which is in the sink or in memory. */
+interface Packed {
+  readonly bytes: number;
+  read(): Buffer;
+}
+
+const inMemory = (packed: Buffer): Packed => ({ bytes: packed.length, read: () => packed });
+const inSink = (sink: SegmentSink, id: number, bytes: number): Packed => ({ bytes, read: () => sink.read(id) });
 
 /** A segment. Until `packed` is set, it is being written or is waiting for compression. */
 interface Kept {
@@ -71,7 +80,7 @@ interface Kept {
   readonly closedMs: number;
   lines: string[];
   chars: number;
-  packed?: Buffer;
+  packed?: Packed;
 }
 
 /** Removes the lab's directory and library ID, which do not belong in a recording. */
@@ -109,7 +118,7 @@ export class Recorder {
     for (const { segments } of earlier) {
       this.reopened(segments[0]!.from);
       for (const segment of segments) {
-        this.kept.push({ ...segment, closedMs: this.closedMs, lines: [], chars: 0 });
+        this.kept.push({ ...segment, packed: inMemory(segment.packed), closedMs: this.closedMs, lines: [], chars: 0 });
         this.bytes += segment.packed.length;
         this.nextId = segment.id + 1;
       }
@@ -163,7 +172,7 @@ export class Recorder {
     const one = this.kept.find((kept) => kept.id === id);
     if (one === undefined)
       throw new CommandError("gone", "this part of the recording was dropped: the lab keeps only the last few minutes");
-    return one.packed ?? this.pack(one);
+    return one.packed?.read() ?? this.pack(one);
   }
 
   /** Stops recording, and seals the open segment at the present time. */
@@ -246,8 +255,8 @@ export class Recorder {
         this.kept.splice(at, 1);
         this.options.sink?.dropped(one.id);
       } else {
-        this.options.sink?.sealed(one.id, packed);
-        one.packed = packed;
+        const { sink } = this.options;
+        one.packed = sink?.sealed(one.id, packed) === true ? inSink(sink, one.id, packed.length) : inMemory(packed);
         this.bytes += packed.length;
       }
     });
@@ -258,9 +267,7 @@ export class Recorder {
     const { answers } = this.options;
     // the outcome of the segment's requests is known only at its end
     const first = answers === undefined ? key : `${key.slice(0, -1)},"answers":${JSON.stringify(answers())}}`;
-    const bytes = Buffer.from(`${[first, ...frames].join("\n")}\n`);
-    const deflated = await this.options.deflate(bytes);
-    return Buffer.from(wrapMember(deflated, crc32(bytes), bytes.length).buffer);
+    return this.options.pack([first, ...frames, ""].join("\n"));
   }
 
   private drop(now: number): void {
@@ -270,7 +277,7 @@ export class Recorder {
     while (this.kept.length > 1 && (this.bytes > bytesMax || isOld(this.kept[1]!))) {
       const [oldest] = this.kept.splice(0, 1);
       this.options.sink?.dropped(oldest!.id);
-      this.bytes -= oldest!.packed?.length ?? oldest!.chars;
+      this.bytes -= oldest!.packed?.bytes ?? oldest!.chars;
     }
   }
 }
