@@ -6,17 +6,17 @@ import { readFileSync } from "node:fs";
 
 const CACHES = readFileSync(new URL("./launcher-caches.cjs", import.meta.url), "utf8");
 
+/** As a lab starts its servers (core/hosts/member/member-process.ts has the reason). */
+const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
+
 /**
  * A command for the shell, and a string and a comment for Node. Where NODE_EXTRA_CA_CERTS is set, as on many corporate
  * computers, Node reads that file at each start: 40 of etcdctl's 100 ms. These programs use the system's CA bundle, as
  * etcd does.
  */
-const firstLines = (nodeFlags, setting) => `#!/bin/sh
-":" //; unset NODE_EXTRA_CA_CERTS; ${setting}exec ${["node", ...nodeFlags].join(" ")} "$0" "$@"
+const firstLines = (nodeFlags) => `#!/bin/sh
+":" //; unset NODE_EXTRA_CA_CERTS; ${ONE_ARENA}exec ${["node", ...nodeFlags].join(" ")} "$0" "$@"
 `;
-
-/** As a lab starts its servers (core/hosts/member/member-process.ts has the reason). */
-const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
 
 /** By default V8 compiles on four threads, which starves the main thread on a small computer. */
 const ONE_HELPER = "--v8-pool-size=1";
@@ -64,7 +64,7 @@ export function launcherText(name, options = {}) {
   ];
   // A program that sees only a host's files uses the cache of the same program outside.
   const saves = keeps ? "build" : modulesFrom !== undefined ? "never" : server ? "server" : "command";
-  return `${exports.length > 0 ? "" : firstLines(nodeFlags, server ? ONE_ARENA : "")}"use strict";
+  return `${exports.length > 0 ? "" : firstLines(nodeFlags)}"use strict";
 ${signals ? NOTING : ""}const { readFileSync } = require("node:fs");
 const { dirname, join } = require("node:path");
 const { Script } = require("node:vm");

@@ -340,8 +340,8 @@ describe("a program", () => {
     expect(readFileSync(cache()).equals(before)).toBe(true);
   });
 
-  test.skipIf(process.platform === "win32")("uses a single malloc arena if it is a server, as in a lab", () => {
-    make(script("process.stdout.write(String(process.env.MALLOC_ARENA_MAX))"), { server: true });
+  test.skipIf(process.platform === "win32")("uses a single malloc arena, as in a lab", () => {
+    make(script("process.stdout.write(String(process.env.MALLOC_ARENA_MAX))"));
     const env = { PATH: dirname(process.execPath) };
     expect(spawnSync(join(directory, "bin", "p"), { encoding: "utf8", env }).stdout).toBe("1");
   });
