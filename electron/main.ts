@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { app, BrowserWindow, dialog } from "electron";
 import { SELF_TEST_ADVICE } from "../core/contract/self-test/report.ts";
 import type { LabBackend, MultiLabBackend } from "../core/contract/backend.ts";
+import { collectGarbageRegularly } from "../core/base/platform/node/regular-collection.ts";
 import { surviveUncaughtErrors } from "../core/base/platform/node/uncaught-errors.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";
 import { setThreadDirectory } from "../core/base/platform/node/thread-files.ts";
@@ -185,6 +186,7 @@ if (app.requestSingleInstanceLock(first)) {
   app.on("session-created", (session) => session.setSpellCheckerLanguages([]));
   let turn = app.whenReady().then(() => {
     setMenu(openFiles);
+    collectGarbageRegularly();
     // Replaces Electron's error dialog, which would block the event loop and with it the labs.
     surviveUncaughtErrors((stack) => {
       process.stderr.write(`${stack}\n`);

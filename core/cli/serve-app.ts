@@ -1,4 +1,5 @@
 /** quorum-lab start: runs the lab and serves its UI on a loopback port, until interrupted. */
+import { collectGarbageRegularly } from "../base/platform/node/regular-collection.ts";
 import { surviveUncaughtErrors } from "../base/platform/node/uncaught-errors.ts";
 import { serveUi } from "../lab/ui-server/serve-ui.ts";
 import { spawnNodeMember } from "../lab/index.ts";
@@ -23,6 +24,7 @@ export async function serveApp(
     spawnMember: spawnNodeMember,
   });
   const lab = manager.first;
+  collectGarbageRegularly();
   let code = 0;
   surviveUncaughtErrors((stack) => {
     code = 1;
