@@ -1,7 +1,7 @@
 /**
  * Keeps the memory of a long-running lab near its live data. V8 lets the old generation grow up to fourfold before a full
  * collection, which can take many minutes. The garbage keeps its buffers meanwhile, and malloc keeps their peak for good.
- * A lower growth factor would slow down a burst of work. A collection per minute does not.
+ * A lower growth factor costs a burst of work more time than a collection per minute does.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
